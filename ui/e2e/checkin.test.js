@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
+import { proposal, tab } from './column.js';
 import { closeSheet, more } from './phone.js';
 import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
@@ -63,10 +64,10 @@ inSmallCounty((seats) => {
     await call.getByText('林晓').waitFor();
     await shot(officer, 'checkin-officer');
     await desk.getByRole('alert').filter({ hasText: '到点没报平安' }).getByRole('button', { name: '查看' }).click();
-    await desk.getByText(/没报平安，已叫支援/).waitFor();
+    await (await tab(desk, '人')).getByText(/没报平安，已叫支援/).waitFor();
     const missed = desk.getByRole('region', { name: '林晓 到点没报平安' });
-    await button(missed, '派人支援').waitFor();
-    assert.ok((await missed.boundingBox()).y < 200, 'the call stands at the top');
+    await missed.getByRole('button', { name: /^派/ }).waitFor();
+    assert.ok((await missed.boundingBox()).y < (await desk.getByRole('tablist').boundingBox()).y, 'the call stands in the head');
     await shot(desk, 'checkin-desk');
     await bar.getByText('已替您叫支援').waitFor();
     await shot(phone, 'checkin-called');
@@ -108,7 +109,9 @@ inSmallCounty((seats) => {
     await officer.getByText('已告诉大家您去支援').waitFor();
     await shot(officer, 'checkin-going');
     assert.deepEqual(await violations(officer), []);
-    await (await more(officer, '时间线')).getByText('去支援').waitFor();
+    const history = await more(officer, '时间线');
+    await history.getByRole('button', { name: /^全部 \d+ 条/ }).click();
+    await history.getByText('去支援').waitFor();
     await closeSheet(officer);
 
     // She settles the call, and it stops ringing at the desk.
@@ -126,7 +129,7 @@ inSmallCounty((seats) => {
     await button(ringing, '查看').click();
     const open = desk.getByRole('region', { name: '林晓 请求支援' });
     await open.getByText('还没有人应答').waitFor();
-    await desk.getByRole('button', { name: /^派 刘洋/ }).click();
+    await proposal(desk, '刘洋').click();
     await liu.getByText('派您去支援同事').waitFor();
     await helpers.getByText('还没有人应答').waitFor();
     await liu.getByRole('alertdialog').locator('button.act').click();

@@ -5,7 +5,9 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { select } from './desk.js';
+import { matter } from './firstpage.js';
 import { choose } from './front.js';
+import { onDuty } from './seats.js';
 import { shot } from './shots.js';
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
@@ -33,8 +35,7 @@ async function enter(size, station, path, person) {
   if (!person) await page.goto(county.at(station, path));
   else {
     await county.enter(page, station, path, person);
-    await page.getByRole('button', { name: '开始值守' }).click();
-    await page.getByRole('button', { name: '听到了', exact: true }).click();
+    await onDuty(page);
   }
   return page;
 }
@@ -83,12 +84,11 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await kiosk.getByRole('heading', { name: '供电所办理中' }).waitFor();
   await shot(kiosk, 'kiosk');
 
-  const work = power.getByRole('region', { name: '转来的事' });
-  await work.getByRole('button', { name: /公共设施/ }).waitFor();
+  await matter(power, /公共设施/).waitFor();
   assert.equal(await power.getByRole('alertdialog').count(), 0, 'it rang');
   assert.equal(await court.getByRole('button', { name: /公共设施/ }).count(), 0, 'another department sees it');
   await shot(power, 'list');
-  await work.getByRole('button', { name: /公共设施/ }).click();
+  await matter(power, /公共设施/).click();
   await power.getByText('村口路灯三天不亮').waitFor();
   await power.getByRole('button', { name: '接单' }).click();
   const form = power.getByRole('region', { name: '部门办理' }).locator('form');
@@ -131,8 +131,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await ask.getByText('已交给村里').waitFor();
   await ask.getByRole('button', { name: '关闭' }).last().click();
 
-  const list = worker.getByRole('region', { name: '我的任务' });
-  await list.getByRole('button', { name: /送文书/ }).click();
+  await matter(worker, /送文书/).click();
   await worker.getByText(/开庭传票/).waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
   await worker.getByRole('button', { name: '办好了' }).click();
@@ -165,7 +164,7 @@ test('whoever of the village has taken a fallen cable asks the power company him
   await kiosk.getByLabel(/^情况/).fill('路边电线掉下来了');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
-  await worker.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /公共设施/ }).click();
+  await matter(worker, /电线掉下来了/).click();
   await worker.getByText('路边电线掉下来了').waitFor();
   await worker.getByRole('button', { name: '办不了' }).click();
   await worker.getByRole('button', { name: '要部门来办' }).waitFor();

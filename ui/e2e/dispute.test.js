@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { device } from './chromium.js';
-import { button, press, sayWhere } from './desk.js';
+import { button, listAll, press, sayWhere } from './desk.js';
 import { inCounty } from './incounty.js';
 import { shot } from './shots.js';
 
@@ -14,7 +14,7 @@ const strangers = [];
 async function at(here, person, closed) {
   const page = await device(here.browser, desk, strangers);
   await here.county.enter(page, 'hancun-post', '/dispatch', person);
-  if (closed) await page.getByRole('button', { name: '全部', exact: true }).click();
+  if (closed) await listAll(page);
   return page;
 }
 

@@ -2,9 +2,11 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { violations } from './axe.js';
+import { particulars } from './column.js';
 import { password } from './enrol.js';
-import { raise } from './front.js';
+import { bar, raise } from './front.js';
 import { more } from './phone.js';
+import { isSent } from './receipt.js';
 import { inSmallCounty, onDuty, wide, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 
@@ -39,14 +41,17 @@ inSmallCounty((seats) => {
     await nearby(lin).getByRole('button', { name: '附近还有 2 处' }).click();
     assert.match(await nearby(lin).getByRole('link', { name: '带路去消火栓 · 西街 1 号' }).getAttribute('href'), /position=116\.503\d+,39\.321/);
     await desk.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /着火了/ }).first().click();
+    await particulars(desk);
     await nearby(desk).getByText('现场往西北 360 米').scrollIntoViewIfNeeded();
     await Promise.all([shot(lin, 'nearby-sheet'), shot(desk, 'nearby-desk')]);
     assert.deepEqual(await violations(desk), []);
 
     await li.post(`/v1/incidents/${incident}/events`, { kind: 'corrected', category: 'emergency' });
     await nearby(desk).getByText('除颤仪 · 卫生室门口').waitFor();
+    await desk.keyboard.press('Escape');
     const top = await desk.getByRole('note').getByText('除颤仪 · 卫生室门口').boundingBox();
     assert.ok(top.y < 450, 'the desk has the nearest near the top');
+    await particulars(desk);
     assert.equal(await nearby(desk).getByText('消火栓').count(), 0);
 
     await admin.getByRole('button', { name: '辖区', exact: true }).click();
@@ -70,19 +75,18 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'nearby-receipt');
   });
 
-  test('a receipt shows all water without scrolling, and no all-clear of another incident', async () => {
-    const done = kiosk.getByRole('button', { name: /^完成/ });
+  test('a receipt shows no water, and no all-clear of another incident', async () => {
+    const done = kiosk.getByRole('button', { name: '回首页' });
     await done.click();
     await raise(kiosk, 'fire');
-    await nearby(kiosk).getByText(/^水塘/).waitFor();
-    const { y, height } = await nearby(kiosk).boundingBox();
-    assert.ok(y + height <= kiosk.viewportSize().height);
+    await isSent(kiosk);
+    assert.equal(await kiosk.getByText(/水塘|消火栓/).count(), 0);
     await li.post(`/v1/incidents/${first}/events`, { kind: 'stood_down', reason: '没事了' });
     await done.click();
-    await kiosk.getByRole('button', { name: /报警已解除\s*有人病了伤了 · 辛屯村/ }).waitFor();
+    await bar(kiosk).getByRole('button', { name: /报警已解除.*有人病了伤了|有人病了伤了.*报警已解除/ }).waitFor();
     await shot(kiosk, 'nearby-ended');
     await raise(kiosk, 'fire');
-    await nearby(kiosk).getByText(/^水塘/).waitFor();
+    await isSent(kiosk);
     assert.equal(await kiosk.getByText('报警已解除').count(), 0);
     await shot(kiosk, 'nearby-receipt-fire');
   });

@@ -5,6 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { beginReport, matter } from './firstpage.js';
 import { more } from './phone.js';
 import { shot } from './shots.js';
 
@@ -212,7 +213,7 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.getByRole('dialog').waitFor({ state: 'detached' });
   assert.equal(await (await openForm()).inputValue(), words);
   await wang.reload();
-  await wang.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /走失人员/ }).click();
+  await matter(wang, /走失人员/).click();
   assert.equal(await (await openForm()).inputValue(), words);
   await wang.getByRole('button', { name: '发送线索' }).click();
   await wang.getByText('民警和调度台会看到').waitFor();
@@ -234,7 +235,7 @@ test('a witness raises the alarm where she stands, in two touches, and the neigh
     return page;
   };
   const [witness, leader] = [await withoutPosition('vol-lin'), await withoutPosition('leader-zhang')];
-  await witness.getByRole('navigation', { name: '上报' }).getByRole('button', { name: '疑似拐骗' }).click();
+  await beginReport(witness, '报急事', '被人带走了');
   await witness.getByRole('button', { name: '确认上报' }).click();
   await witness.getByText('已上报“疑似拐骗”').waitFor();
 

@@ -5,7 +5,9 @@ import { test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
+import { timeline } from './column.js';
 import { select } from './desk.js';
+import { beginReport, matter } from './firstpage.js';
 import { choose } from './front.js';
 import { more } from './phone.js';
 import { shot } from './shots.js';
@@ -44,12 +46,14 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await shot(kiosk, 'kiosk');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
-  const list = worker.getByRole('region', { name: '我的任务' });
-  await list.getByRole('button', { name: /矛盾纠纷.*请您来办.*先请信息员、网格员/ }).waitFor();
+  const untaken = (phone, name) => phone.getByRole('region', { name: /^还没人接/ }).getByRole('button', { name });
+  const others = (phone, name) => phone.getByRole('region', { name: /^村里别的事/ }).getByRole('button', { name });
+  await untaken(worker, /矛盾纠纷/).waitFor();
   assert.equal(await worker.getByRole('alertdialog').count(), 0, 'it rang');
   await shot(worker, 'list');
   await kiosk.context().close();
-  await list.getByRole('button', { name: /矛盾纠纷/ }).click();
+  await matter(worker, /矛盾纠纷/).click();
+  await worker.getByText('先请信息员、网格员').waitFor();
   await worker.getByText('楼上漏水，两家吵起来了').waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
   await worker.getByRole('button', { name: /^说和了/ }).waitFor();
@@ -74,23 +78,21 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
 
   // Whoever sees something reports it from where he stands.
   await worker.getByRole('button', { name: '返回' }).click();
-  const bar = worker.getByRole('navigation', { name: '上报' });
   await shot(worker, 'report-bar');
-  await bar.getByRole('button', { name: '其他事' }).click();
-  await worker.getByRole('dialog').getByRole('button', { name: '公共设施' }).click();
+  await beginReport(worker, '记一件事', '路灯');
   await worker.getByLabel(/^情况/).fill('村口路灯不亮');
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'report');
   await worker.getByRole('button', { name: '确认上报' }).click();
   await worker.getByText('已上报“公共设施”').waitFor();
   await worker.getByRole('button', { name: '关闭' }).last().click();
-  await list.getByRole('button', { name: /公共设施.*请您来办/ }).waitFor();
-  await leader.getByRole('region', { name: '村里的事' }).getByRole('button', { name: /公共设施.*先请信息员、网格员/ }).waitFor(); // he may take it, too
+  await untaken(worker, /公共设施/).waitFor();
+  await others(leader, /公共设施.*先请信息员、网格员/).waitFor(); // he may take it, too
 
   // Nobody takes it: without a further event it is the grid leader's turn.
   const passed = /信息员、网格员暂未接，已转网格长/;
-  const asked = leader.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /公共设施.*请您来办/ });
-  await asked.getByText(passed).waitFor();
+  await untaken(leader, /公共设施/).click();
+  await leader.getByText(passed).waitFor();
   await shot(leader, 'passed');
   const desk = await page({ width: 1440, height: 900 });
   await county.enter(desk, 'hancun-post', '/dispatch', 'disp-li');
@@ -98,12 +100,10 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await desk.getByRole('button', { name: '听到了', exact: true }).click();
   await select(desk, /公共设施/);
   await desk.getByRole('note').getByText(passed).waitFor(); // it need not send anybody yet
-  const timeline = desk.getByRole('region', { name: '时间线' });
-  await timeline.getByText(passed).waitFor();
+  await (await timeline(desk)).getByText(passed).waitFor();
   await shot(desk, 'desk');
 
   // He hands it up with one touch, and the desk sends it back with one.
-  await asked.click();
   await leader.getByRole('button', { name: '办不了' }).click();
   assert.deepEqual(await violations(leader), []);
   await shot(leader, 'up');
@@ -129,11 +129,11 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await trusted.getByRole('button', { name: '宋大姐' }).click();
   await shot(later, 'mediator');
   await later.getByRole('button', { name: '确认上报' }).click();
-  await mediator.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /矛盾纠纷.*请您来办/ }).waitFor();
-  await worker.getByRole('region', { name: '村里的事' }).getByRole('button', { name: /矛盾纠纷.*先请当事人选的调解员/ }).waitFor();
+  await untaken(mediator, /矛盾纠纷/).waitFor();
+  await others(worker, /矛盾纠纷.*先请当事人选的调解员/).waitFor();
 
   // The day's visit is among the work of whoever's turn it is, with what else is open in the village.
-  await list.getByRole('button', { name: /入村走访/ }).click({ timeout: 150_000 });
+  await matter(worker, /入村走访/).click({ timeout: 150_000 });
   await worker.getByRole('region', { name: '本村还没办完的事' }).getByRole('button', { name: /矛盾纠纷/ }).waitFor();
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'visit');

@@ -7,10 +7,11 @@
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import Written from '../../parts/Written.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { ageWords, reporterWords, spanWords } from '../../words/phrases';
+  import { reporterWords, spanWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import AskedWork from './AskedWork.svelte';
   import { hasAgreement } from './closing.svelte';
+  import { lengthWords } from './rows';
   import type { Task } from './task.svelte';
   import TimerLink from './TimerLink.svelte';
   import Told from './Told.svelte';
@@ -19,8 +20,8 @@
   // A matter without an alarm: what, where and by when, whom to ring, and what was done so far.
   const { task }: { task: Task } = $props();
 
-  /** A deadline is pointed out from so many seconds before it. */
-  const soon = 24 * 3600;
+  /** A deadline is pointed out from so many ms before it. */
+  const soon = 24 * 3_600_000;
 
   const { desk, incident: i, category } = $derived(task);
   const note = $derived(i.mine?.note ?? i.note);
@@ -28,7 +29,7 @@
   /** A department has a deadline of its own. */
   const running = $derived(isClosed(i) || task.referred ? [] : (i.clocks ?? []).filter((c) => !c.stopped && (c.name === 'due' || c.name === 'close')));
   const due = $derived(Math.min(...running.map((c) => Date.parse(c.began) + c.limit * 1000)));
-  const left = $derived((due - clock.now) / 1000);
+  const left = $derived(due - clock.now);
   const callers = $derived([...new Map([i.caller, ...Object.values(i.numbers ?? {})].flatMap((c) => (c?.number ? [[c.number, c.name] as const] : [])))]);
   const others = $derived((i.departments ?? []).filter((d) => d !== task.forDepartment));
 </script>
@@ -40,7 +41,7 @@
     <!-- A quarrel's questions only decided who gets it. -->
     {#if !hasAgreement(i, category)}<Told {task} />{/if}
     {#if running.length}
-      <p class:due={left < soon}>{say(left < 0 ? 'sheet.overdue' : 'sheet.due', { time: spanWords(new Date(due).toISOString(), undefined, clock.now), left: ageWords(Math.abs(left)) })}</p>
+      <p class:due={left < soon}>{say(left < 0 ? 'sheet.overdue' : 'sheet.due', { time: spanWords(new Date(due).toISOString(), undefined, clock.now), left: lengthWords(Math.abs(left)) })}</p>
     {/if}
     {#if appointment}<p><strong>{say('book.appointed', { time: spanWords(appointment.at, appointment.until, clock.now) })}</strong> <Written text={appointment.words} /></p>{/if}
     <TimerLink {task} />

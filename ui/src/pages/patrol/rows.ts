@@ -22,7 +22,7 @@ export interface Standing {
 
 const [minute, hour, day] = [60_000, 3_600_000, 86_400_000];
 
-function lengthWords(ms: number): string {
+export function lengthWords(ms: number): string {
   if (ms < hour) return say('phone.minutes', { n: Math.ceil(ms / minute) });
   return ms < day ? say('age.h', { n: Math.floor(ms / hour) }) : say('age.d', { n: Math.floor(ms / day) });
 }
