@@ -70,11 +70,11 @@ test('a letter, the start of a name and Enter send somebody; typing alone sends 
   // While an input method is composing, Enter and Escape belong to it.
   await line(li).evaluate((e) => e.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', isComposing: true, bubbles: true, cancelable: true })));
   assert.equal(await line(li).inputValue(), 'D wq');
-  assert.equal(await detail(li).getByRole('listitem').filter({ hasText: '派警 王强' }).count(), 0);
+  assert.equal(await detail(li).getByRole('listitem').filter({ hasText: '派 王强' }).count(), 0);
   await shot(li, 'send');
   await li.keyboard.press('Enter');
   await line(li).waitFor({ state: 'detached' });
-  await detail(li).getByRole('listitem').filter({ hasText: '派警 王强' }).first().waitFor();
+  await detail(li).getByRole('listitem').filter({ hasText: '派 王强' }).first().waitFor();
 
   // A person whose device is offline is not sent by name alone, only when picked with the arrow keys. The number before the
   // name is the incident's place in the queue.
@@ -87,7 +87,7 @@ test('a letter, the start of a name and Enter send somebody; typing alone sends 
   await li.keyboard.press('ArrowDown');
   await li.keyboard.press('Enter');
   await detail(li).getByRole('heading', { name: /^开证明、办医保补贴/ }).waitFor();
-  await detail(li).getByRole('listitem').filter({ hasText: '派警 孙磊' }).first().waitFor();
+  await detail(li).getByRole('listitem').filter({ hasText: '派 孙磊' }).first().waitFor();
   await wang.context().close();
 });
 

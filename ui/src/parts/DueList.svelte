@@ -47,7 +47,7 @@
     padding: 0 8px;
     border: 1px solid currentColor;
     border-radius: 999px;
-    font-size: 13px;
+    font-size: 14px;
     font-weight: 700;
     color: var(--g2);
   }

@@ -101,6 +101,7 @@ function stateWords(desk: Desk, i: Shown): string | undefined {
   if (i.alarm.ended_at && !i.alarm.open && i.coming) return say('phone.end.stood_down');
   if (moving) return say('queue.on_the_way', { n: moving });
   if (i.coming) return say('queue.accepted', { n: i.coming });
+  if (i.assigned?.length) return say('dispatch.assigned');
   return isUnanswered(i) || i.status === 'reported' ? undefined : sayName('status', i.status);
 }
 
