@@ -4,7 +4,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { categoryWords } from '../../words/phrases';
-  import { chosen, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
   import Forecast from './Forecast.svelte';
   import PlaceField from '../../map/PlaceField.svelte';
   import { calls, consequences, moved } from './correction';
@@ -40,7 +40,7 @@
     {say('dispatch.new.category')}
     <select bind:value={draft.value.category} data-first>
       <option value="">{say('correct.same', { category: categoryWords(from, seen.category) })}</option>
-      {#each others as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
+      {#each others as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
     </select>
   </label>
   <PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />
