@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
-import { bar, choose, unfold } from './front.js';
+import { bar, choose } from './front.js';
 import { addNote, answer as tell, isSent, more, receipt } from './receipt.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
@@ -253,7 +253,7 @@ inSmallCounty((seats) => {
     assert.deepEqual(await until(async () => (await one(fire.id)).called), [{ service: '119' }]);
     assert.equal(fire.place.words, '没说在哪个村');
 
-    for (const say of [() => phone.getByLabel(/^在哪个村/).selectOption('xinzhuang'), () => unfold(phone).then(() => phone.getByLabel('在哪里', { exact: true }).fill('辛屯村3组12号'))]) {
+    for (const say of [() => phone.getByLabel(/^在哪个村/).selectOption('xinzhuang'), () => phone.getByLabel(/^在哪里/).fill('辛屯村3组12号')]) {
       await button('回首页', phone).click();
       await choose(phone, 'help');
       await say();
