@@ -28,7 +28,9 @@
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
   const saidIt = $derived(i?.end_requests?.some((q) => q.field && !q.declined && (!q.by || q.by === desk.session.person?.id)));
-  const way = $derived(wayWords(where && newest ? { heading: i?.chase?.heading ?? '' } : i?.chase?.way));
+  const way = $derived(wayWords(i?.chase?.way));
+  /** After a sighting, the way by which the person left must not read as the way from there. */
+  const onwards = $derived(newest ? wayWords({ heading: i?.chase?.heading ?? '' }) || (way && say('way.left', { way })) : way);
   const photo = $derived(i?.description?.photo ?? card?.photo);
 </script>
 
@@ -37,7 +39,7 @@
   <div class="words">
     {#if where}
       <p class="first">{lines.join(say('sheet.comma'))}</p>
-      <p class="quiet">{#if newest || seen}{newest || seen}{:else}{@render where()}{/if}{#if way}{say('sheet.comma')}<strong>{way}</strong>{/if}</p>
+      <p class="quiet">{#if newest || seen}{newest || seen}{:else}{@render where()}{/if}{#if onwards}{say('sheet.comma')}<strong>{onwards}</strong>{/if}</p>
     {:else}
       <p class="first">{lines[0]}</p>
       {#if newest || seen}<p><strong>{newest || seen}</strong></p>{/if}

@@ -3,8 +3,10 @@
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { realFirst } from '../../lib/incident/drills';
+  import { clock } from '../../lib/time/clock.svelte';
   import { say } from '../../words/words.svelte';
   import IncidentRow from './IncidentRow.svelte';
+  import { standingOf } from './rows';
 
   // Whoever visits a village finds there what else is open in it, as far as he may see it.
   const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: (id: string) => void } = $props();
@@ -16,7 +18,12 @@
 
 <section aria-label={say('visit.open')}>
   <h2>{say('visit.open')}</h2>
-  {#each others as o (o.id)}<IncidentRow {desk} incident={o} select={() => select(o.id)} />{:else}<p class="quiet">{say('visit.none')}</p>{/each}
+  <ul class:card={others.length}>
+    {#each others as o (o.id)}
+      {@const standing = standingOf(o, desk.county.category(o.category), desk.session.person, undefined, clock.now)}
+      <IncidentRow {desk} of={o} incident={o} task={undefined} {standing} select={() => select(o.id)} />
+    {:else}<li class="quiet">{say('visit.none')}</li>{/each}
+  </ul>
 </section>
 
 <style>
