@@ -5,8 +5,10 @@ import { before, test } from 'node:test';
 import { device } from './chromium.js';
 import { stations } from './county.js';
 import { press, sayWhere, select, send } from './desk.js';
+import { matter } from './firstpage.js';
 import { choose } from './front.js';
 import { inCounty } from './incounty.js';
+import { isSent } from './receipt.js';
 import { shot } from './shots.js';
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
@@ -63,13 +65,13 @@ inCounty(stations, (here) => {
     await shot(patrol, 'patrol-alarm');
     await alarm.getByText('不要追赶', { exact: false }).first().waitFor();
 
-    // The receipt reports only what has happened: here, how many devices were reached.
-    await kiosk.getByRole('heading', { name: '已收到您的上报' }).waitFor();
-    await kiosk.getByText(/已通知 [1-9] 处/).waitFor();
+    // The receipt reports only what has happened: nobody has answered yet.
+    await isSent(kiosk);
+    await kiosk.getByText('还没有人答应去').waitFor();
 
     const row = queue.getByRole('button', { name: /疑似拐骗/ });
     await row.waitFor();
-    await row.getByText('无人应答').waitFor();
+    await row.getByText(/无人应答|还没有民警去/).waitFor();
     await row.click();
     await shot(dispatch, 'dispatch-raised');
 
@@ -77,10 +79,10 @@ inCounty(stations, (here) => {
     await alarm.getByRole('button', { name: '我去' }).click();
     await alarm.waitFor({ state: 'detached' });
     await patrol.getByRole('heading', { name: /疑似拐骗/ }).waitFor();
-    await row.getByText('1 / 3 人在路上').waitFor();
+    await row.filter({ hasText: '1 人答应去' }).waitFor();
     const detail = dispatch.getByRole('region', { name: '警情详情' });
     await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '答应去' }).first().waitFor();
-    await kiosk.getByText('1 人答应去').waitFor();
+    await kiosk.getByText('1 位村民答应去').waitFor();
     await Promise.all([shot(patrol, 'patrol-accepted'), shot(dispatch, 'dispatch-accepted'), shot(kiosk, 'kiosk-receipt')]);
 
     // In another tab, the device does not sound again for the same wave.
@@ -113,10 +115,10 @@ inCounty(stations, (here) => {
     await patrol.waitForFunction(() => document.documentElement.dataset.tone === 'assigned');
     await patrol.getByRole('alertdialog', { name: /公共设施/ }).getByRole('button', { name: '先看看' }).click();
     await patrol.getByRole('button', { name: '返回' }).click();
-    const mine = patrol.getByRole('region', { name: '我的任务' });
-    await mine.getByText('已派警').waitFor();
+    const mine = matter(patrol, /公共设施/);
+    await mine.getByText('派您去').waitFor();
     await shot(patrol, 'patrol-assigned');
-    await mine.getByRole('button', { name: /公共设施/ }).click();
+    await mine.click();
     for (const [press, then] of [['我去', '出发'], ['出发', '到了'], ['到了', '办完了']]) {
       await patrol.getByRole('button', { name: press, exact: true }).click();
       await patrol.getByRole('button', { name: then, exact: true }).waitFor();
@@ -124,7 +126,7 @@ inCounty(stations, (here) => {
     await shot(patrol, 'patrol-on-scene');
     // After a reload the page still shows the person's last step, because the station stores it.
     await patrol.reload();
-    await patrol.getByRole('region', { name: '我的任务' }).getByText('已到场').waitFor();
+    await mine.getByText('已到场').waitFor();
     await patrol.context().close();
   });
 
@@ -136,13 +138,13 @@ inCounty(stations, (here) => {
     };
     const narrow = await device(here.browser, phone, strangers);
     await narrow.goto(here.county.kiosk('caojiawu-works'));
-    await narrow.getByText('出了什么事？').first().waitFor();
+    await narrow.getByRole('group', { name: '出了什么事？' }).waitFor();
     await fits(narrow, 'kiosk');
     await narrow.goto(here.county.at('hancun-post', '/'));
     await narrow.getByRole('heading').first().waitFor();
     await fits(narrow, 'start');
     await dispatch.setViewportSize(phone.viewport);
-    await dispatch.getByText('待处理').first().waitFor();
+    await dispatch.getByText('未办结').first().waitFor();
     await fits(dispatch, 'dispatch');
     await narrow.context().close();
   });

@@ -2,9 +2,12 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { device } from './chromium.js';
-import { send } from './desk.js';
-import { raise } from './front.js';
+import { tab } from './column.js';
+import { press, select, send } from './desk.js';
+import { choose, raise } from './front.js';
 import { inCounty } from './incounty.js';
+import { more } from './phone.js';
+import { addNote } from './receipt.js';
 import { shot } from './shots.js';
 
 const sizes = {
@@ -45,10 +48,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     const worker = await onWatch(here, 'xinzhuang', '/patrol', 'grid-zhou');
 
     await shot(kiosk, 'kiosk-idle');
-    await kiosk.getByRole('button', { name: /办事/ }).click();
-    await kiosk.getByRole('button', { name: /入村走访/ }).waitFor();
-    await shot(kiosk, 'kiosk-booking-what');
-    await kiosk.getByRole('button', { name: /入村走访/ }).click();
+    await choose(kiosk, 'visit');
     await kiosk.getByRole('button', { name: /独居老人/ }).click();
     await kiosk.getByRole('button', { name: /明天/ }).click();
     await shot(kiosk, 'kiosk-booking-when');
@@ -61,13 +61,13 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     assert.match(number, /^\d{8}$/);
     const pin = await kiosk.locator('.pin strong').textContent();
     await shot(kiosk, 'kiosk-booking-receipt');
-    await kiosk.getByRole('button', { name: '完成' }).click();
+    await kiosk.getByRole('button', { name: '回首页' }).click();
 
     // The dispatcher accepts the booking, appoints the wished time and sends somebody.
-    await queue(desk).getByRole('button', { name: /入村走访/ }).click();
+    await select(desk, /入村走访/);
     await detail(desk).getByText('村北第二排，门口有枣树').first().waitFor();
     await detail(desk).getByRole('button', { name: '签收 A' }).click();
-    await detail(desk).getByRole('button', { name: '约时间' }).click();
+    await press(desk, '约时间');
     await desk.getByRole('dialog').getByRole('button', { name: '确定' }).click();
     await detail(desk).getByText(/约定：明天/).waitFor();
     await send(desk, '周敏');
@@ -84,7 +84,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await kiosk.getByRole('button', { name: '下午' }).click();
     await kiosk.getByText(/您希望：明天.*14:00/).waitFor();
     await shot(kiosk, 'kiosk-booking-found');
-    await kiosk.getByRole('button', { name: '完成' }).click();
+    await kiosk.getByRole('button', { name: '回首页' }).click();
     await detail(desk).getByText(/希望改到：明天.*14:00/).waitFor();
     await shot(desk, 'dispatch-booking');
 
@@ -92,18 +92,19 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await worker.getByRole('alertdialog', { name: /入村走访/ }).getByRole('button', { name: '先看看' }).click();
     const work = worker.getByRole('region', { name: '办理' });
     await work.getByText('村北第二排，门口有枣树').waitFor();
-    await work.getByRole('button', { name: '上报发现的问题' }).click();
-    await work.getByLabel('发现了什么').fill('电线老化，接头裸露');
-    await work.getByRole('button', { name: '上报', exact: true }).click();
-    await work.getByRole('button', { name: '记进展' }).click();
-    await work.getByLabel('见到人').check();
-    await work.getByLabel('做了什么、看到什么').fill('老人身体尚好，缺降压药');
+    const sheet = await more(worker, '上报发现的问题');
+    await sheet.getByLabel('发现了什么').fill('电线老化，接头裸露');
+    await sheet.getByRole('button', { name: '上报', exact: true }).click();
+    await sheet.getByRole('button', { name: '知道了' }).click();
+    await more(worker, /^记(一步|进展)$/);
+    await sheet.getByLabel('见到人').check();
+    await sheet.getByLabel('做了什么、看到什么').fill('老人身体尚好，缺降压药');
     await shot(worker, 'patrol-work');
-    await work.getByRole('button', { name: '记下' }).click();
-    await work.getByText('老人身体尚好，缺降压药').waitFor();
+    await sheet.getByRole('button', { name: '记下' }).click();
+    await worker.getByRole('main').getByText('老人身体尚好，缺降压药').first().waitFor();
     await detail(desk).getByText(/由此上报: 消防隐患/).waitFor();
 
-    await detail(desk).getByRole('button', { name: '办结' }).click();
+    await press(desk, '办结');
     await desk.getByRole('dialog').getByRole('button', { name: '确定' }).click();
     await queue(desk).getByRole('button', { name: /入村走访/ }).waitFor({ state: 'detached' });
     await lookUp();
@@ -111,7 +112,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await kiosk.getByRole('button', { name: '满意', exact: true }).click();
     await kiosk.getByText(/已发送/).waitFor();
     await shot(kiosk, 'kiosk-booking-judged');
-    await kiosk.getByRole('button', { name: '完成' }).click();
+    await kiosk.getByRole('button', { name: '回首页' }).click();
 
     await desk.getByRole('button', { name: /到期|没有到期/ }).click();
     await desk.getByRole('dialog', { name: '今日到期' }).waitFor();
@@ -127,7 +128,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await raise(kiosk, 'abduction');
     await volunteer.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
     await volunteer.getByRole('button', { name: '看地图' }).click();
-    await kiosk.getByRole('button', { name: '完成' }).click();
+    await kiosk.getByRole('button', { name: '回首页' }).click();
     await raise(kiosk, 'missing');
     await volunteer.getByRole('alertdialog', { name: /走失人员/ }).waitFor();
     await volunteer.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
@@ -162,13 +163,11 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
 
     // What the kiosk adds to its merged report appears in the incident that continues.
     await kiosk.getByText('已与另一件合并处理').waitFor();
-    await kiosk.getByRole('button', { name: '补充', exact: true }).click();
-    await kiosk.getByLabel(/^还有什么要说/).fill('往东上了大路');
-    await kiosk.getByRole('button', { name: '发送', exact: true }).click();
+    await addNote(kiosk, '往东上了大路');
     const kept = queue(desk).getByRole('button', { name: /疑似拐骗/ });
     await kept.getByText('并入后新情况 1').waitFor();
     await kept.click();
-    const merged = detail(desk).getByRole('region', { name: '已并入本件' });
+    const merged = (await tab(desk, '经过')).getByRole('region', { name: '已并入本件' });
     await merged.getByText('往东上了大路').waitFor();
     await merged.scrollIntoViewIfNeeded();
     await shot(desk, 'dispatch-merged');
