@@ -186,7 +186,7 @@ inSmallCounty((seats) => {
       await button(page, '着火了').click();
       await page.getByRole('checkbox', { name: /^悄悄报/ }).check();
       await page.reload();
-      await page.getByRole('heading', { level: 1 }).click();
+      await page.getByRole('heading', { name: '着火了' }).click();
       assert.equal((await raisedAs(page, button(page, '确认上报'))).silent, true, url);
       await page.close();
     }

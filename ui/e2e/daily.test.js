@@ -7,7 +7,7 @@ import { press, select, send } from './desk.js';
 import { choose, raise } from './front.js';
 import { inCounty } from './incounty.js';
 import { more } from './phone.js';
-import { addNote } from './receipt.js';
+import { addNote, more as moreOnReceipt } from './receipt.js';
 import { shot } from './shots.js';
 
 const sizes = {
@@ -79,7 +79,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     };
     await lookUp();
     await kiosk.getByText(/约定时间：明天/).waitFor();
-    await kiosk.getByRole('button', { name: '改时间' }).click();
+    await moreOnReceipt(kiosk, '改时间');
     await kiosk.getByRole('button', { name: /明天/ }).click();
     await kiosk.getByRole('button', { name: '下午' }).click();
     await kiosk.getByText(/您希望：明天.*14:00/).waitFor();
@@ -114,8 +114,12 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await shot(kiosk, 'kiosk-booking-judged');
     await kiosk.getByRole('button', { name: '回首页' }).click();
 
-    await desk.getByRole('button', { name: /到期|没有到期/ }).click();
-    await desk.getByRole('dialog', { name: '今日到期' }).waitFor();
+    // The desk names what is due only while something is.
+    const li = await here.county.as('disp-li');
+    const [hazard] = (await li.get('/v1/incidents?open=true')).incidents;
+    await li.post(`/v1/incidents/${hazard.id}/events`, { kind: 'appointed', at: new Date().toISOString() });
+    await desk.getByRole('button', { name: /^到期 1/ }).click();
+    await desk.getByRole('dialog', { name: '今日到期' }).getByRole('button', { name: /消防隐患/ }).waitFor();
     await shot(desk, 'dispatch-due');
     await desk.keyboard.press('Escape');
     await worker.context().close();

@@ -63,7 +63,7 @@ test('the desk reopens a lamp and declines a service', { timeout: 300_000 }, asy
   await desk.reload();
   await onDuty(desk);
   await desk.getByRole('button', { name: '提请重办 2' }).click();
-  const request = desk.getByRole('note').filter({ hasText: '孟庆和 提请重办' });
+  const request = desk.getByRole('region', { name: '下一步' }).filter({ hasText: '孟庆和 提请重办' });
   await desk.locator('[data-queue]').getByRole('button', { name: /开证明、办医保补贴/ }).click();
   await request.getByText('听说让人跑了三趟').waitFor();
   await request.getByRole('button', { name: '不重办' }).click();

@@ -1,5 +1,7 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isCoarse } from '../../lib/geo/fix';
+  import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import type { Reports } from './reports.svelte';
 
@@ -43,7 +45,9 @@
 {#if open || typed}<label>{say('report.where')} <small class="quiet">{readers}</small><input bind:value={where.words} maxlength="200" autocomplete="off" /></label>{/if}
 {#if open || reports.asksVillage}
   {#if where.own}
-    <p class="fine" role="status">{say('report.position.used')}</p>
+    {@const accuracy = where.own.radius ?? 0}
+    {@const coarse = isCoarse({ at: 0, accuracy })}
+    <p class={coarse ? 'notice' : 'fine'} role="status">{coarse ? say('report.position.coarse', { distance: distanceWords(accuracy) }) : say('report.position.used')}</p>
   {:else if where.locates}
     <button type="button" disabled={where.asking} onclick={() => where.locate()}>{say(where.asking ? 'report.position.asking' : 'report.position')}</button>
     {#if where.failed}<p role="alert">{say('report.position.none')}</p>{/if}

@@ -14,6 +14,7 @@ export const enReport = {
   'report.position.asking': 'Looking for the position…',
   'report.position.on': "This phone's position",
   'report.position.used': 'Using this phone’s position',
+  'report.position.coarse': 'The position may be off by {distance}. Please write where it is.',
   'report.position.none': 'No position was found. Please write where it is.',
   'report.silent.why': 'Leaves no trace on this phone',
   'report.forget': 'Delete this from the phone (the incident stays open)',

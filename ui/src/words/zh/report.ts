@@ -14,6 +14,7 @@ export const zhReport = {
   'report.position.asking': '正在定位…',
   'report.position.on': '这部手机的位置',
   'report.position.used': '已用这部手机的位置',
+  'report.position.coarse': '定位不准，误差约 {distance}。请写下在哪里。',
   'report.position.none': '定位没有成功，请写下在哪里。',
   'report.silent.why': '这部手机上不留记录',
   'report.forget': '从这部手机上删去这条（照常办理）',
