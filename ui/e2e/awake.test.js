@@ -168,9 +168,8 @@ inSmallCounty((seats) => {
     await page.goto(seats.county.at('xinzhuang', '/report'));
     for (const name of ['着火了', '不在这里', '用这部手机的位置']) await button(page, name).click();
     await page.getByText('误差约').waitFor();
-    await page.getByRole('checkbox', { name: /^悄悄报/ }).check(); // only then is anything typed before sending
-    await page.getByLabel(/^情况/).evaluate((e) => e.removeAttribute('maxlength')); // some input methods type past it
-    await page.getByLabel(/^情况/).fill('火'.repeat(2001));
+    await page.getByLabel(/^在哪里/).evaluate((e) => e.removeAttribute('maxlength')); // some input methods type past it
+    await page.getByLabel(/^在哪里/).fill('火'.repeat(201));
     const { place } = await raisedAs(page, button(page, '确认上报'));
     assert.deepEqual([place.lon, place.lat], [xinzhuang.lon, xinzhuang.lat]);
     await page.getByText(/定位不准.*文字太长/).waitFor();

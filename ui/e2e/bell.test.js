@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
+import { deliveries } from './column.js';
 import { select } from './desk.js';
 import { beFirst, enrolUpToBell, invite, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
@@ -214,13 +215,16 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   await onDuty(dispatch);
   await (await county.as('disp-li')).post('/v1/alerts', { category: 'emergency', place: { lon: 116.4907, lat: 39.3157 } });
   await select(dispatch, /有人病了伤了/);
-  await dispatch.getByText('1 人已发送，未确认').waitFor();
+  const his = (await deliveries(dispatch)).getByRole('row', { name: /高原/ });
+  await his.getByText(/^\s*已发送/).waitFor();
 
   const going = (await until(() => messages[0])).actions[0];
   assert.equal((await fetch(going.url, { method: 'POST', body: going.body })).status, 204);
   assert.match((await until(() => messages[1])).message, /^已记下您前往/);
-  await dispatch.getByRole('listitem').filter({ hasText: /高原.*推送答应去/s }).getByRole('link', { name: '拨打 13800000003' }).waitFor();
-  await dispatch.getByText('已发送，未确认').waitFor({ state: 'detached' });
+  await his.getByText(/^\s*答应去/).waitFor();
+  await dispatch.keyboard.press('Escape');
+  await dispatch.getByRole('button', { name: /高原.*推送答应去/ }).click();
+  await dispatch.getByRole('link', { name: '拨打 13800000003' }).waitFor();
   await look(dispatch, 'desk');
 });
 
@@ -231,7 +235,7 @@ test('a call for support in a small matter rings at the desk, and comes first in
   for (const kind of ['accepted', 'support_requested']) await officer.post(`/v1/incidents/${incident}/events`, { kind });
   await dispatch.mouse.move(0, 0); // no row is added or moved under the pointer
   await select(dispatch, /矛盾纠纷/);
-  await dispatch.getByText('王强请求支援，还没有人去').waitFor();
+  await dispatch.getByText('王强请求支援，还没有人应答').waitFor();
   await dispatch.getByRole('alert').filter({ hasText: '王强 请求支援' }).waitFor();
   await dispatch.mouse.move(0, 0);
   await dispatch.getByRole('region', { name: '警情队列' }).getByRole('listitem').first().filter({ hasText: '矛盾纠纷' }).waitFor();

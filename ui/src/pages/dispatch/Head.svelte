@@ -48,7 +48,9 @@
     {#if i.provisional}<Recorded provisional />{/if}
   </p>
 </header>
-<div class="known">
+<!-- It scrolls when a form below takes its room, which a keyboard can do only with the focus in it. -->
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="known" tabindex="0">
   {#if i.silent}<p class="notice" role="note">{say('dispatch.silent')}</p>{/if}
   <Unconfirmed {desk} incident={i} marked={!i.held} />
   <Outcome {desk} incident={i} />

@@ -27,6 +27,7 @@
     <button type="button" onclick={() => void end(d.device)}>{say('device.new.end')}</button>
   </Bar>
 {/each}
-{#each addresses as address (address.device)}
+<!-- They look alike, so they do not take turns. -->
+{#each addresses.slice(0, 1) as address (address.device)}
   <Bar kind="stale" rank="note"><OtherAddress {desk} {address} /></Bar>
 {/each}
