@@ -5,8 +5,12 @@ import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
+import { edit, tab } from './column.js';
 import { County } from './county.js';
 import { sayWhere, select } from './desk.js';
+import { address, box, message, messagesOf as channel, openMessages, write } from './messages.js';
+import { closeSheet, more } from './phone.js';
+import { answer, more as otherThings, skipAll, type } from './receipt.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -31,9 +35,9 @@ after(async () => {
 async function call(person, path, body, station = 'hancun-post') {
   const ask = async (url, what, token) => {
     const headers = { 'Content-Type': 'application/json', Prefer: 'wait=10', ...(token ? { Authorization: `Bearer ${token}` } : {}) };
-    const answer = await fetch(county.at(station, url), what ? { method: 'POST', headers, body: JSON.stringify(what) } : { headers });
-    assert.ok(answer.ok, `${url}: ${answer.status} ${await answer.clone().text()}`);
-    return answer.json();
+    const response = await fetch(county.at(station, url), what ? { method: 'POST', headers, body: JSON.stringify(what) } : { headers });
+    assert.ok(response.ok, `${url}: ${response.status} ${await response.clone().text()}`);
+    return response.json();
   };
   return ask(path, body && { id: randomUUID(), ...body }, (await ask('/v1/session', { person })).token);
 }
@@ -41,7 +45,6 @@ async function call(person, path, body, station = 'hancun-post') {
 const tell = (person, event) => call(person, `/v1/incidents/${id}/events`, event);
 const shown = () => call('disp-li', `/v1/incidents/${id}`);
 const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
-const channel = (page) => page.getByRole('region', { name: '喊话' });
 const detail = (page) => page.getByRole('region', { name: '警情详情' });
 const tones = (page) => page.evaluate(() => [Number(document.documentElement.dataset.tones ?? 0), document.documentElement.dataset.tone]);
 
@@ -76,7 +79,7 @@ async function cuttable(page) {
 }
 
 async function speak(page) {
-  const form = channel(page).getByRole('form');
+  const form = box(page);
   await form.getByRole('button', { name: '说一段话' }).click();
   await form.getByRole('button', { name: /说完了.*1 秒/ }).click();
   await form.getByRole('button', { name: '播放录音' }).waitFor();
@@ -93,21 +96,22 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
   await kiosk.getByRole('button', { name: /大字/ }).click();
   await kiosk.getByRole('button', { name: /人不见了/ }).click();
   await kiosk.getByRole('button', { name: /走丢了/ }).click();
-  await kiosk.getByLabel(/^走失的人.*帮忙的人会看到/).fill('82 岁，红棉袄');
   await shot(kiosk, 'kiosk-report');
   await press(kiosk, '确认上报');
-  await kiosk.getByText('82 岁，红棉袄').waitFor();
-  await kiosk.getByText('最后一次看到，是什么时候').waitFor();
-  await shot(kiosk, 'kiosk-receipt');
-  await press(kiosk, '选时间地点');
+  await kiosk.getByText('最后一次看到是什么时候').waitFor();
   await shot(kiosk, 'kiosk-when');
   await press(kiosk, '一两个小时前');
   await shot(kiosk, 'kiosk-where');
   await press(kiosk, '辛屯南桥');
+  await kiosk.getByText('往哪边走了？').waitFor();
+  for (let k = 0; k < 2; k++) await press(kiosk, '没看清');
+  await type(kiosk, '82 岁，红棉袄');
+  await skipAll(kiosk);
   await kiosk.getByText(/最后看到 (昨天 )?\d\d:\d\d 辛屯南桥/).waitFor();
-  await press(kiosk, '改一改');
-  await kiosk.getByLabel(/走失的人/).waitFor();
-  assert.equal(await kiosk.getByLabel(/最后在哪里/).count(), 0, 'it is asked twice');
+  await kiosk.getByText('82 岁，红棉袄').waitFor();
+  await otherThings(kiosk, '补充、修改');
+  await kiosk.getByRole('heading', { name: /走失的人/ }).waitFor();
+  for (const skip = kiosk.getByRole('button', { name: '跳过' }); await skip.count(); await skip.click()) assert.equal(await kiosk.getByText(/最后在哪里/).count(), 0, 'it is asked twice');
   await kiosk.context().close();
 
   id = await until(async () => (await call('disp-li', '/v1/incidents')).incidents.find((i) => i.last_seen)?.id);
@@ -117,10 +121,10 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
 
   li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
   await select(li, /走失人员/);
+  await tab(li, '分片');
   await detail(li).getByText(/辛屯南桥，按步行算/).waitFor();
   await shot(li, 'desk-ring');
-  await press(detail(li), '改时间地点');
-  await li.getByRole('dialog').getByRole('combobox').fill('河滩地头');
+  await (await edit(li, '最后看到')).getByRole('combobox', { name: /^最后在哪里看到/ }).fill('河滩地头');
   await shot(li, 'desk-correct');
   await press(li.getByRole('dialog'), '从这里算起');
   await detail(li).getByText(/河滩地头，按步行算/).waitFor();
@@ -133,71 +137,72 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   await tell('officer-wang', { kind: 'led', person: 'officer-wang' });
   const wang = await at('hancun-post', '/patrol?person=officer-wang', handset);
   const lin = await at('caojiawu-works', '/patrol?person=vol-lin', handset);
-  await wang.getByRole('button', { name: /走失人员.*答应去/ }).click();
+  await wang.getByRole('button', { name: /走失人员.*已签收/ }).click();
   await lin.getByRole('button', { name: /走失人员.*答应去/ }).waitFor();
-  await wang.getByText('志愿者看不到这里的话').waitFor();
+  await (await address(wang, '只对民警')).getByPlaceholder('志愿者看不到').waitFor();
   const [[before], [leaderBefore]] = [await tones(lin), await tones(wang)];
 
-  await channel(wang).getByRole('textbox').fill('志愿者请往河边找');
-  await press(channel(wang), '发送');
-  const bar = lin.getByRole('button', { name: /王强 对大家说.*志愿者请往河边找/ });
-  await bar.waitFor();
+  await write(wang, '对大家', '志愿者请往河边找');
+  const bar = lin.getByRole('status', { name: /王强 对大家说/ });
+  await bar.getByText('志愿者请往河边找').waitFor();
   assert.deepEqual(await tones(lin), [before + 1, 'announced']);
   await shot(lin, 'bar');
   const link = await cuttable(lin);
   await lin.reload();
   await unlock(lin);
-  await bar.click();
+  await bar.getByRole('button', { name: /王强/ }).click();
   await bar.waitFor({ state: 'detached' });
   assert.notEqual((await tones(lin))[1], 'announced', 'it sounded again after a reload');
 
   await press(channel(lin), '收到');
-  await channel(wang).getByText('1 人回了收到').waitFor();
+  await channel(wang).getByText('2 人里 1 人收到').waitFor();
   assert.equal((await tones(wang))[0], leaderBefore, 'his own words or a confirmation sounded');
-  await press(channel(lin), '回话');
+  await box(lin).getByPlaceholder('带队和民警看得到').fill('桥下有一只鞋');
   await channel(lin).getByText('只有带队、民警和调度台看得到').waitFor();
-  await lin.keyboard.insertText('桥下有一只鞋');
   await speak(lin);
-  const answer = channel(wang).getByRole('listitem').filter({ hasText: /林晓.*桥下有一只鞋/s });
-  await hear(answer);
+  await hear(message(wang, /林晓.*桥下有一只鞋/s));
   assert.deepEqual(await tones(wang), [leaderBefore + 1, 'answered']);
   await until(async () => (await lin.getByRole('button', { name: '播放录音' }).count()) > 0);
   assert.equal(await lin.getByRole('button', { name: '播放录音' }).count(), 1, 'her own recording shows twice');
   assert.deepEqual((await call('vol-gao', `/v1/incidents/${id}`)).team.channel.map((m) => m.words), ['志愿者请往河边找']);
 
   await speak(wang);
-  await channel(lin).getByText('之前说的（2 条）').waitFor();
-  await hear(channel(lin).locator('.latest'));
+  await hear(message(lin, '对大家').nth(1));
   await channel(lin).getByRole('button', { name: '收到' }).waitFor();
   await Promise.all([shot(lin, 'volunteer'), shot(wang, 'leader')]);
   assert.deepEqual(await violations(lin), []);
 
+  await closeSheet(lin);
   await press(lin, '返回');
   const [heard] = await tones(lin);
   await link.cut();
   await lin.getByText(/连接中断|未连接|连接中/).first().waitFor();
   for (const words of ['往南', '过桥', '到渠边集合']) await tell('officer-wang', { kind: 'announced', words });
   await link.mend();
-  const missed = lin.getByRole('button', { name: /3 条没看.*到渠边集合/ });
+  const missed = bar.filter({ hasText: '到渠边集合' }).getByRole('button', { name: /3 条没看/ });
   await missed.waitFor();
   const [now, last] = await tones(lin);
   assert.ok(last === 'announced' && now - heard <= 2, 'one tone for all that she missed, beside that of the lost link');
   await missed.click();
+  await closeSheet(lin);
 
   // Her phone has no position.
-  await press(lin, '这里没有');
+  await more(lin, '这里没有');
   await shot(lin, 'not-here');
   await press(lin.getByRole('dialog'), '发送');
-  await li.getByRole('list', { name: '办这件事的人说的' }).getByRole('listitem').filter({ hasText: /这里没有.*位置不明/s }).waitFor();
+  await openMessages(li);
+  await message(li, /这里没有.*位置不明/s).waitFor();
   assert.equal((await shown()).chase.marks, undefined);
   await Promise.all([lin, wang].map((page) => page.context().close()));
 
   for (let n = 0; n < 45; n++) await tell('vol-gao', { kind: 'reported_back', words: '收到' });
-  const timeline = detail(li).getByRole('region', { name: '时间线' });
-  await timeline.getByLabel(/连分片进展和回话一起看（47 条）/).waitFor();
+  await until(async () => (await shown()).earlier);
+  const timeline = (await tab(li, '经过')).getByRole('region', { name: '时间线' });
   await timeline.getByText('由 王强 带队').waitFor();
   assert.equal(await timeline.getByText(/^(收到|其他记录)$/).count(), 0);
-  await channel(li).getByText('桥下有一只鞋').scrollIntoViewIfNeeded();
+  await openMessages(li);
+  await message(li, '桥下有一只鞋').waitFor();
+  assert.equal(await channel(li).getByText('收到', { exact: true }).count(), 0);
   await shot(li, 'desk');
 });
 
@@ -211,6 +216,8 @@ test('the desk takes it with a call', { timeout: 300_000 }, async () => {
   await form.getByLabel('往哪边？').selectOption('sw');
   await shot(li, 'desk-call');
   await form.getByRole('button', { name: '提交' }).click();
+  await detail(li).getByText(/韩村集市/).first().waitFor();
+  await tab(li, '分片');
   await detail(li).getByText(/最后看到 .*韩村集市，按步行算/).waitFor();
   await detail(li).getByText(/朝西南/).waitFor();
 });
@@ -221,11 +228,12 @@ test('a resident says it on her own phone', { timeout: 300_000 }, async () => {
   await phone.getByRole('button', { name: /人不见了/ }).click();
   await phone.getByRole('button', { name: /走丢了/ }).click();
   await press(phone, '确认上报');
-  await press(phone, '选时间地点');
   await press(phone, '昨天');
   await press(phone, '21:00');
   await shot(phone, 'resident');
   await press(phone, '说不清');
+  await phone.getByText('往哪边走了？').waitFor();
+  await skipAll(phone);
   await phone.getByText('最后看到 昨天 21:00').waitFor();
 });
 
@@ -233,16 +241,17 @@ test('a witness says the way, and a mistaken sighting is struck out', { timeout:
   for (const i of (await call('disp-li', '/v1/incidents')).incidents) if (i.alarm.open) await call('disp-li', `/v1/incidents/${i.id}/events`, { kind: 'cancelled', reason: 'test' });
   const kiosk = await at('xinzhuang', '/kiosk', { viewport: { width: 1280, height: 720 } });
   for (const name of [/人不见了/, /被人带走了/, '确认上报']) await kiosk.getByRole('button', { name }).click();
-  await kiosk.getByText('怎么走的？').waitFor();
+  await answer(kiosk, '往哪边', '南');
   await shot(kiosk, 'kiosk-way');
-  await press(kiosk, '电动三轮');
-  await press(kiosk, '南');
+  await answer(kiosk, '怎么走的', '电动三轮');
+  await skipAll(kiosk);
   await kiosk.getByText('电动三轮 · 往南').waitFor();
   id = await until(async () => (await call('disp-li', '/v1/incidents')).incidents.find((i) => i.chase?.way?.heading === 's')?.id);
   await kiosk.context().close();
   const { place } = await shown();
   await until(async () => (await shown()).waves.some((w) => w.around?.lat < place.lat - 0.02));
   await select(li, /拐/);
+  await tab(li, '分片');
   await detail(li).getByText(/前方可能已到：张永村/).waitFor();
   await shot(li, 'desk-way');
 
@@ -250,9 +259,12 @@ test('a witness says the way, and a mistaken sighting is struck out', { timeout:
   await tell('vol-lin', { kind: 'clue', seen: true, place: { lon: 116.51, lat: 39.33 } });
   const lin = await at('xinzhuang', '/patrol?person=vol-lin', handset);
   await lin.getByRole('button', { name: /拐.*答应去/ }).click();
-  await lin.getByText('走的时候：电动三轮 · 往南').waitFor();
   await lin.getByText(/最后看到/).waitFor();
+  await press(lin, '看到了');
   await press(lin, '认错了，划掉');
+  await closeSheet(lin);
+  await lin.getByText('电动三轮 · 往南').waitFor();
+  await openMessages(li);
   await lin.getByText(/最后看到/).waitFor({ state: 'detached' });
   await channel(li).getByText('已划掉，不算数').waitFor();
   await shot(lin, 'struck');

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
+import { particulars } from './column.js';
 import { select } from './desk.js';
+import { closeSheet, more } from './phone.js';
 import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -32,7 +34,9 @@ inSmallCounty((seats) => {
     const { incident } = await dispatcher.post('/v1/alerts', { id: randomUUID(), category: 'missing', place: xinzhuang, source: 'phone' });
     await press(phone.getByRole('alertdialog'), '我去');
     await select(desk, /走失/);
+    const details = await particulars(desk);
 
+    await more(phone, '走过的地方');
     await phone.getByText('把您走过的地方标在地图上吗？').waitFor();
     await walk(2);
     assert.equal(await stored(phone), null);
@@ -42,7 +46,7 @@ inSmallCounty((seats) => {
     await press(phone, '同意标出');
     await walk(4);
     await phone.clock.fastForward(15_000);
-    await desk.getByText('有人走过，约 3.6 亩').waitFor(); // four squares
+    await details.getByText('有人走过，约 3.6 亩').waitFor(); // four squares
 
     await press(phone, '返回');
     await phone.context().setOffline(true);
@@ -50,17 +54,18 @@ inSmallCounty((seats) => {
     await phone.context().setOffline(false);
     await phone.reload();
     await onDuty(phone);
-    await desk.getByText('有人走过，约 9 亩').scrollIntoViewIfNeeded();
+    await details.getByText('有人走过，约 9 亩').scrollIntoViewIfNeeded();
     await shot(desk, 'covered-desk');
     await phone.getByRole('button', { name: /走失.*答应去/ }).click();
-    await phone.getByRole('button', { name: '停止标出' }).scrollIntoViewIfNeeded();
+    await (await more(phone, '走过的地方')).getByRole('button', { name: '停止标出' }).waitFor();
+    await closeSheet(phone);
     await shot(phone, 'covered-own');
     assert.equal(await phone.getByText(/有人走过/).count(), 0);
 
     const address = phone.url();
     await phone.goto('about:blank');
     await dispatcher.post(`/v1/incidents/${incident}/events`, { kind: 'stood_down' });
-    await desk.getByText(/有人走过/).waitFor({ state: 'detached' });
+    await details.getByText(/有人走过/).waitFor({ state: 'detached' });
     await phone.goto(address);
     await until(async () => (await stored(phone)) === null);
   });

@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict';
 import { before, beforeEach, test } from 'node:test';
 import { untouched } from './chromium.js';
-import { choose } from './front.js';
+import { underName } from './firstpage.js';
+import { bar, choose } from './front.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -60,7 +61,7 @@ inSmallCounty((seats) => {
   });
 
   test('no dialog covers an order, and it follows one correction after another', { timeout }, async () => {
-    await phone.getByRole('button', { name: /▾/ }).click();
+    await underName(phone);
     await phone.getByRole('dialog').waitFor();
     const far = await raise('fire', { place: { grid: 'chaizhuangzi' } });
     await send(far);
@@ -111,7 +112,7 @@ inSmallCounty((seats) => {
   test('somebody on the way has one figure for her minutes, and is not called anew when she is done', { timeout }, async () => {
     await raise('fire', { place: { lon: xinzhuang.lon, lat: xinzhuang.lat + 0.004 } });
     for (const step of ['我去', '出发']) await button(phone, step).click();
-    await phone.getByRole('listitem').getByText('在路上', { exact: true }).waitFor();
+    await phone.getByText('您在路上').waitFor();
     assert.equal((await phone.getByRole('main').innerText()).match(/\d+ 分钟/g).length, 1);
     for (const step of ['到了', '办完了']) await button(phone, step).click();
     await button(phone, '我再去一趟').waitFor();
@@ -129,7 +130,7 @@ inSmallCounty((seats) => {
     await shot(phone, 'order-small');
     await button(phone, '先看看').click();
     await button(phone, '返回').click();
-    await phone.getByRole('region', { name: '我的任务' }).getByRole('button', { name: /桥头的路灯不亮了/ }).waitFor();
+    await phone.getByRole('main').getByRole('button', { name: /桥头的路灯不亮了/ }).waitFor();
     await shot(phone, 'order-row');
   });
 
@@ -181,10 +182,10 @@ inSmallCounty((seats) => {
     for (const category of ['help', 'fire', 'missing']) await raise(category);
     await phone.getByRole('button', { name: '还有 2 件急事' }).waitFor();
     await alarm(phone, /火/).waitFor();
-    await kiosk.getByRole('region', { name: '附近正在处置' }).getByRole('button').nth(1).waitFor();
+    await kiosk.getByText(/还有 2 件/).first().waitFor();
     await shot(kiosk, 'order-kiosk');
     await alarm(kiosk, /火/).getByRole('button', { name: /^我要上报/ }).click();
-    await kiosk.getByRole('region', { name: '附近正在处置' }).getByRole('button', { name: /火/ }).waitFor();
+    await bar(kiosk).getByRole('button', { name: /火.*还有 2 件/s }).waitFor();
     assert.equal(await kiosk.getByRole('alertdialog').count(), 0);
     await kiosk.close();
   });

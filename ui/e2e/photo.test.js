@@ -2,9 +2,13 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
+import { tab, timeline } from './column.js';
 import { County } from './county.js';
-import { select } from './desk.js';
+import { press, select } from './desk.js';
 import { choose, raise } from './front.js';
+import { message, messagesOf, openMessages } from './messages.js';
+import { closeSheet, more } from './phone.js';
+import { skipAll } from './receipt.js';
 import { shot } from './shots.js';
 
 const desk = { viewport: { width: 1440, height: 900 } };
@@ -69,13 +73,15 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   await choose(kiosk, 'fire_hazard');
   await kiosk.getByRole('button', { name: /电线电器/ }).click();
   await kiosk.getByRole('button', { name: '确认上报' }).click();
+  await skipAll(kiosk);
   await attach(kiosk, kiosk.getByRole('form', { name: '给办事的人留言' }));
   await kiosk.getByRole('button', { name: '发送', exact: true }).click();
   await shot(kiosk, 'kiosk-photo');
-  await kiosk.getByRole('button', { name: '完成' }).click();
+  await kiosk.getByRole('button', { name: '回首页' }).click();
 
   await select(li, /消防隐患/);
-  await thumbnail(detail(li));
+  await openMessages(li);
+  await thumbnail(messagesOf(li));
   const step = async (name, fill) => {
     await detail(li).getByRole('button', { name: '记进展', exact: true }).click();
     const form = li.getByRole('dialog');
@@ -92,8 +98,8 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
     assert.equal(await f.getByRole('button', { name: '确定' }).isDisabled(), true, 'a recheck without its photo');
     await attach(li, f);
   });
-  await detail(li).getByRole('listitem').filter({ hasText: '复查' }).first().waitFor();
-  await detail(li).getByRole('button', { name: '办结 E' }).click();
+  await (await timeline(li)).getByRole('listitem').filter({ hasText: '复查' }).first().waitFor();
+  await press(li, '办结');
   const form = li.getByRole('dialog');
   await form.getByLabel(/^\s*结果/).selectOption({ label: '已整改' });
   await form.getByRole('button', { name: '确定' }).click();
@@ -110,7 +116,8 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
   const accept = officer.getByRole('button', { name: '我去' }).first();
   await accept.waitFor();
   await accept.click();
-  await sheet.getByText(/可能已到/).waitFor();
+  await (await more(officer, '详细情况')).getByText(/可能已到/).first().waitFor();
+  await closeSheet(officer);
   await sheet.getByRole('button', { name: '看到了', exact: true }).click();
   await officer.getByRole('button', { name: /说详细些/ }).click();
   const form = officer.getByRole('form', { name: '报线索' });
@@ -124,11 +131,13 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
   await form.getByRole('button', { name: '发送线索' }).click();
 
   await queued(li, /走失人员/).click();
-  await thumbnail(detail(li));
+  await tab(li, '分片');
   await detail(li).getByText(/按电动三轮算/).waitFor();
   await detail(li).getByText(/下一处：/).waitFor();
   await shot(li, 'dispatch-chase');
-  await detail(li).getByRole('button', { name: '看大图' }).first().click();
+  await openMessages(li);
+  await thumbnail(message(li, '蓝色三轮'));
+  await messagesOf(li).getByRole('button', { name: '看大图' }).click();
   await li.getByRole('button', { name: '放上线索卡（群众可见）' }).click();
   await thumbnail(sheet); // 吴桂兰 sees her own photo; everybody sees the one on the card
   await shot(officer, 'patrol-chase', { fullPage: true });
@@ -139,12 +148,13 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
 // The witness has no account: one calls the police post, another uses the kiosk of the next village.
 test('clues arrive by telephone and from a kiosk', { timeout: 300_000 }, async () => {
   await queued(li, /走失人员/).click();
-  await detail(li).getByRole('button', { name: '报线索 C' }).click();
+  await openMessages(li);
+  await press(li, '记线索');
   const form = li.getByRole('dialog');
   await form.getByRole('button', { name: '看到了' }).click();
   await form.getByLabel(/^\s*地名/).fill('韩村集市东门');
   await form.getByRole('button', { name: '发送线索' }).click();
-  await detail(li).getByRole('listitem').filter({ hasText: '韩村集市东门' }).first().waitFor();
+  await message(li, '韩村集市东门').waitFor();
 
   const next = await at('zhangyong', '/kiosk', desk);
   await next.getByRole('button', { name: /^我见过/ }).click();
@@ -152,5 +162,5 @@ test('clues arrive by telephone and from a kiosk', { timeout: 300_000 }, async (
   await shot(next, 'kiosk-clue', { fullPage: true });
   await next.getByRole('button', { name: '发送线索' }).click();
   await next.getByText('谢谢，线索已收下').waitFor();
-  await detail(li).getByRole('listitem').filter({ hasText: '张永村站' }).first().waitFor();
+  await message(li, '张永村站').waitFor();
 });

@@ -6,7 +6,9 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { phone } from './enrol.js';
 import { choose } from './front.js';
+import { address, message, messagesOf } from './messages.js';
 import { OwnCounty } from './own.js';
+import { more, skipAll } from './receipt.js';
 import { shot } from './shots.js';
 import { touches } from './touches.js';
 import { until } from './until.js';
@@ -28,7 +30,7 @@ async function resident() {
 
 const button = (where, name) => where.getByRole('button', { name, exact: typeof name === 'string' });
 const headline = (p, name) => p.getByRole('heading', { name }).waitFor();
-const card = (p, name = '和报警人说') => p.getByRole('region', { name, exact: typeof name === 'string' });
+const card = messagesOf;
 
 async function look(p, name) {
   await shot(p, name);
@@ -36,7 +38,7 @@ async function look(p, name) {
 }
 
 async function write(where, words) {
-  await where.getByRole('textbox', { name: /^给(办事的人留言|报警人写一句)$/ }).fill(words);
+  await where.getByRole('textbox', { name: /^(给办事的人留言|对反映人)/ }).fill(words);
   await button(where, '发送').click();
 }
 
@@ -65,6 +67,7 @@ after(async () => {
 test('two reporters of a quarrel and the grid worker talk, until the verdict', { timeout: 300_000 }, async () => {
   const ren = await resident();
   const id = await quarrel(ren);
+  await skipAll(ren);
   await write(ren, '楼上又漏水了');
   assert.equal(await button(ren, /补充/).count(), 0, 'the conversation is the one way to write');
 
@@ -72,11 +75,14 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await button(zhou, '我来办').click();
   await headline(ren, '周敏接了');
   await card(zhou).getByText('楼上又漏水了').waitFor();
-  await card(zhou).getByText('报警人没有同意打电话').waitFor();
-  await zhou.getByText('报警人看不到这里的话').waitFor();
+  await card(zhou).getByText('反映人没有同意打电话').waitFor();
+  await zhou.getByPlaceholder('反映人看不到').waitFor();
 
-  await button(ren, /^完成/).click();
-  await touches(zhou, 'Write to the reporter', () => write(card(zhou), '我来看看'));
+  await button(ren, '回首页').click();
+  await touches(zhou, 'Write to the reporter', async () => {
+    await button(zhou, '给反映人留言').click();
+    await write(card(zhou), '我来看看');
+  });
   await button(ren, /1 条新消息/).click();
   await ren.getByText('我来看看').waitFor();
 
@@ -90,21 +96,21 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await headline(ren, `周敏接了，${time}上门`);
   await look(ren, 'asks-address');
   await button(zhou, '返回').click();
-  if (time.startsWith('今')) await zhou.getByRole('button', { name: /^上门/ }).waitFor();
+  if (time.startsWith('今')) await zhou.getByRole('region', { name: '今天要办' }).getByRole('button', { name: /矛盾纠纷/ }).waitFor();
   await touches(ren, 'Give the address', async () => {
     await ren.getByLabel(/^到哪里找您/).fill('东街12号');
     await button(ren, '发送地址').click();
   });
 
   // Enter gives no consent.
-  await button(ren, '留电话').click();
+  await more(ren, '留电话');
   await ren.getByLabel(/^电话号码/).fill('13700001234');
   await ren.keyboard.press('Enter');
   await look(ren, 'consent');
   await button(ren, '可以打给我').click();
-  await button(zhou, /报警人来了 2 条消息/).click();
+  await button(zhou, /2 条新消息/).click();
   await card(zhou).getByText('东街12号').waitFor();
-  const link = card(zhou).locator('a[href="tel:13700001234"]');
+  const link = zhou.locator('a[href="tel:13700001234"]');
   await link.scrollIntoViewIfNeeded();
   await button(zhou, '改时间').click();
   await look(zhou, 'worker');
@@ -124,18 +130,18 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await until(async () => (await li.get(`/v1/incidents/${second}`)).id);
   await li.post(`/v1/incidents/${second}/events`, { kind: 'merged', into: id });
   await headline(kiosk, '周敏接了');
-  await card(zhou, /并入件/).getByRole('textbox').waitFor();
+  await button(zhou, /^给反映人 #\d+留言/).click();
   for (const side of [kiosk, ren, zhou]) assert.equal(await side.getByText(/知道编号的人都能/).count(), 0);
-  await write(card(zhou, /并入件/), '您是楼上的吧');
+  await write(card(zhou), '您是楼上的吧');
   await kiosk.getByText('您是楼上的吧').waitFor();
   await write(kiosk, '是我');
-  await card(zhou, /并入件/).getByText('是我').waitFor();
+  await message(zhou, /反映人 #\d+.*是我/s).waitFor();
   await look(kiosk, 'kiosk');
   assert.doesNotMatch(await ren.locator('body').innerText(), /楼上的吧/);
   const number = (await kiosk.locator('.number strong').textContent()).replace(/\D/g, '');
   const pin = await kiosk.locator('.pin strong').textContent();
   await kiosk.getByRole('textbox').fill('没写完');
-  await button(kiosk, /^完成/).click();
+  await button(kiosk, '回首页').click();
 
   // The next visitor's token does not know the report, and its number shows him only the progress.
   const status = () =>
@@ -156,7 +162,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
 
   // What either side has typed when it closes is not lost without a word.
   await ren.getByRole('textbox').fill('还有一件事');
-  await card(zhou).getByRole('textbox').fill('明天再说');
+  await (await address(zhou, '对反映人')).getByRole('textbox').fill('明天再说');
   await button(zhou, /^说和了/).click();
   await headline(ren, '办完了：调解成功');
   await ren.getByRole('alert').getByText('还有一件事').waitFor();

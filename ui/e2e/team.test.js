@@ -4,8 +4,11 @@ import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { allButColours, violations } from './axe.js';
 import { device, open } from './chromium.js';
+import { tab as deskTab } from './column.js';
 import { County } from './county.js';
-import { select } from './desk.js';
+import { press as pressAtDesk, select } from './desk.js';
+import { box, messagesOf, openMessages } from './messages.js';
+import { closeSheet, more, tab, takeSector } from './phone.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -42,7 +45,36 @@ const sectorOf = (person) => until(async () => (await team()).sectors.find((s) =
 const button = (where, name) => where.getByRole('button', { name, exact: true });
 const press = (where, name) => button(where, name).click();
 const told = (page, words) => page.getByRole('alert').filter({ hasText: words });
+const lead = (page) => more(page, '带队和集合点');
 const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
+
+/** Waits until a phone names the leader. */
+async function ledBy(page, name) {
+  const sheet = await lead(page);
+  await sheet.getByText(name).waitFor();
+  return sheet;
+}
+
+/** Waits until the leader's list of sectors has a text. */
+async function listed(words) {
+  await press(zhang, '调整分片');
+  await zhang.getByRole('dialog').getByText(words).first().waitFor();
+  await closeSheet(zhang);
+}
+
+/** Waits until so many sectors are being searched. */
+const searching = (page, n) => until(async () => (await page.getByRole('list', { name: '各片情况' }).getByText(/在找|找了 \d/).count()) === n);
+
+async function searchingOnPhone(n) {
+  await press(zhang, '调整分片');
+  await searching(zhang, n);
+  await closeSheet(zhang);
+}
+
+async function adjust(page, name) {
+  await press(page, '调整分片');
+  await page.getByRole('dialog').getByRole('button', { name }).last().click();
+}
 
 /** Waits until words can be read without scrolling. */
 const inSight = (page, words) =>
@@ -124,18 +156,19 @@ after(async () => {
 });
 
 test('of two who take the lead at once the second learns who has it, and taking it over asks first', async () => {
-  await button(zhang, '我来带队').waitFor();
+  await button(await lead(zhang), '我来带队').waitFor();
   await zhang.link(false);
   await press(zhang, '我来带队');
   await add('officer-wang', { kind: 'led', person: 'officer-wang' });
-  await lin.getByRole('region', { name: '带队和集合点' }).getByText('王强').waitFor();
+  const named = await ledBy(lin, '王强');
   await zhang.link(true);
+  await closeSheet(zhang);
   await press(told(zhang, '现在由王强带队'), '知道了');
 
-  await press(zhang, '我来带队');
+  await press(await lead(zhang), '我来带队');
   await press(zhang.getByRole('dialog', { name: '王强正在带队，换成您？' }), '换我带队');
   await zhang.getByText('您在带队').waitFor();
-  await lin.getByRole('region', { name: '带队和集合点' }).getByText('张福来').waitFor();
+  await named.getByText('张福来').waitFor();
   assert.equal(await told(zhang, '带队').count(), 0, 'his own decision needs no telling');
   assert.equal(await lin.getByRole('button', { name: /我来带队|交给别人|集合点|分片找/ }).count(), 0);
 });
@@ -146,15 +179,16 @@ test('the meeting point is set on the map, removed, and set at a landmark', asyn
   await look(zhang, 'meeting', allButColours);
   await press(zhang, '在地图上点');
   await tap(zhang, 0.3, 0.7);
-  await lin.getByText(/打谷场 离您/).waitFor();
-  await press(zhang, '改集合点');
+  await lin.getByRole('dialog').getByText(/打谷场 离您/).waitFor();
+  await press(await lead(zhang), '改集合点');
   await press(zhang, '取消集合点');
   await lin.getByRole('link', { name: '导航去集合点' }).waitFor({ state: 'detached' });
   await press(zhang, '定集合点');
   await press(zhang, '就在我这里');
-  await lin.getByText(/集合点 \S+[东南西北] \d+ 米 离您/).waitFor();
+  await lin.getByRole('dialog').getByText(/集合点 \S+[东南西北] \d+ 米 离您/).waitFor();
   await press(zhang, '改集合点');
   await press(zhang, '辛屯小学');
+  await Promise.all([zhang, lin].map(closeSheet));
   await lin.getByText(/辛屯小学 离您 \d+ 米 东?南/).waitFor();
 });
 
@@ -172,11 +206,11 @@ test('one touch divides the ring, and each searcher sees only his own sector', a
   const own = [];
   for (const [person, page] of searchers) {
     for (const { name } of own) await page.getByText(`请您找 ${name} 号片`).waitFor({ state: 'detached' });
-    await press(page, '我找这一片');
+    await takeSector(page);
     own.push(await sectorOf(person));
   }
   assert.equal(new Set(own.map((s) => s.id)).size, 3);
-  await zhang.getByText(/3 片在找/).waitFor();
+  await searchingOnPhone(3);
   const { sectors } = await team();
   for (const [k, [person, page]] of searchers.entries()) {
     await page.getByText(`您在找 ${own[k].name} 号片`).waitFor();
@@ -194,14 +228,14 @@ const hasArrived = async (person) => (await call('disp-li', `/v1/incidents/${inc
 test('a report can be undone, and a sector given back', async () => {
   const first = await sectorOf('vol-lin');
   await press(lin, '找完了，没有');
-  await zhang.getByText(/找完 1 片/).waitFor();
+  await listed(/找完 1 片/);
   await lin.getByRole('button', { name: /^撤回/ }).click();
-  await zhang.getByText(/找完 0 片/).waitFor();
+  await listed(/找完 0 片/);
   assert.equal((await sectorOf('vol-lin')).id, first.id);
 
-  await press(lin, '不找了');
+  await more(lin, '不找了');
   await press(lin, '交回这片，换一片');
-  await zhang.getByText(/2 片在找/).waitFor();
+  await searchingOnPhone(2);
   await press(lin, '我找这一片');
   await sectorOf('vol-lin');
   assert.equal(await hasArrived('vol-lin'), false, 'the undone report still counts as her arrival');
@@ -227,11 +261,12 @@ test('a searcher without a link keeps his sector, reports it, and catches up', a
   await gao.getByText('尚未发送，正在重试').waitFor();
   await look(gao, 'offline', allButColours);
   assert.equal((await team()).searched, undefined);
-  await press(zhang, '改集合点');
+  await press(await lead(zhang), '改集合点');
   await press(zhang, '辛屯南桥');
+  await closeSheet(zhang);
 
   await gao.link(true);
-  await zhang.getByText(/找完 1 片/).waitFor();
+  await listed(/找完 1 片/);
   await gao.getByText(/辛屯南桥 离您/).waitFor();
   await press(gao, '我找这一片');
   assert.notEqual((await sectorOf('vol-gao')).id, own.id);
@@ -240,43 +275,41 @@ test('a searcher without a link keeps his sector, reports it, and catches up', a
 
 test('the leader and the desk redraw the sectors', async () => {
   const { drawn } = await team();
-  const count = (page, n) => page.getByText(`${n} 片找完`).waitFor();
-  await zhang.getByText('各片情况').click();
-  await zhang.getByRole('button', { name: /找过，没有/ }).click();
+  await adjust(zhang, /，没有$/);
   await press(zhang, '再找一遍');
-  await zhang.getByText(/找完 0 片/).waitFor();
-  await zhang.getByRole('button', { name: /没人找/ }).last().click();
+  await listed(/找完 0 片/);
+  await adjust(zhang, /没人找/);
   await press(zhang, '分成两片');
-  await count(zhang, drawn + 1);
-  await press(zhang, '自己画一片');
+  await listed(`${drawn + 1} 片，找完`);
+  await adjust(zhang, '自己画一片');
   for (const [x, y] of [[0.2, 0.3], [0.5, 0.3], [0.2, 0.6], [0.5, 0.6]]) await tap(zhang, x, y);
   await zhang.getByText('边线交叉了').waitFor();
   await press(zhang, '退一步');
   await look(zhang, 'drawing', allButColours);
   await press(zhang, '画好了');
-  await count(zhang, drawn + 2);
+  await listed(`${drawn + 2} 片，找完`);
 
   li = await device(browser, { viewport: { width: 1440, height: 900 } }, strangers);
   li.on('pageerror', (e) => failures.push(`desk: ${e.stack}`));
   await county.enter(li, 'hancun-post', '/dispatch', 'disp-li');
   await select(li, /走失人员/);
-  await li.getByText('各片情况').click();
-  await li.getByRole('button', { name: /林晓在找/ }).waitFor();
-  await li.getByRole('button', { name: /没人找/ }).last().click();
+  await (await deskTab(li, '人')).getByRole('button', { name: /林晓 在找 \d+ 号片/ }).waitFor();
+  const list = await deskTab(li, '分片');
+  await list.getByRole('button', { name: /林晓(在找|，找了)/ }).waitFor();
+  await list.getByRole('button', { name: /没人找/ }).last().click();
   await press(li, '去掉这片');
-  await count(li, drawn + 1);
+  await li.getByText(`${drawn + 1} 片，找完`).waitFor();
   await press(xu, '找完了，没有');
   await until(() => hasArrived('vol-xu'));
   await li.getByText(/找完 1 片/).waitFor();
-  await li.getByText('各片情况').click();
   await look(li, 'desk');
 
   await add('officer-wang', { kind: 'clue', seen: true, place: { lon: 116.4945, lat: 39.3235 } });
-  const outside = li.getByText('最近看到人的地方不在任何一片里');
+  const outside = li.getByText('最后看到的地方不在任何一片里');
   await outside.waitFor();
   await press(li, '重新分');
   await outside.waitFor({ state: 'detached' });
-  await li.getByText(/2 片在找/).waitFor();
+  await searching(li, 2);
 });
 
 test('the leader hears of a sighting, has its sector searched again, and speaks from his thumb', async () => {
@@ -296,33 +329,41 @@ test('the leader hears of a sighting, has its sector searched again, and speaks 
   await inSight(lin, /最后看到 \d\d:\d\d/);
   assert.ok(!lin.heard.includes('腿摔了'));
   await li.setViewportSize({ width: 1280, height: 720 });
-  await li.getByRole('button', { name: /走失人员.*最后看到/ }).waitFor();
-  await inSight(li.getByRole('list', { name: '办这件事的人说的' }), '腿摔了');
-  await li.getByText(/还有 \d+ 片没人找/).waitFor();
+  await li.getByRole('button', { name: /走失人员/ }).waitFor();
+  await inSight(li.getByRole('region', { name: '警情详情' }), '最后看到');
+  await openMessages(li);
+  await inSight(messagesOf(li), '腿摔了');
+  await li.getByText(/\d+ 片没人找/).first().waitFor();
   await Promise.all(Object.entries({ leader: zhang, searcher: lin, desk: li }).map(([name, page]) => look(page, `sighting-${name}`, allButColours)));
 
+  await tab(zhang, '地图');
   await zhang.getByText(`${searched.name} 号片找过以后`).waitFor();
   await press(zhang, '再找一遍');
-  await zhang.getByText(/找完 0 片/).waitFor();
+  await listed(/找完 0 片/);
   await press(zhang, '调整分片');
   await until(() => button(zhang, '重新分').evaluate((e) => e === document.activeElement));
+  await closeSheet(zhang);
   await press(zhang, '对大家喊话');
+  await zhang.locator('input:focus').waitFor();
   await zhang.keyboard.insertText('都到桥下来');
-  await press(zhang.getByRole('region', { name: '喊话' }), '发送');
+  await press(box(zhang), '发送');
   await inSight(lin, '都到桥下来');
 });
 
 test('the lead is handed over, and the end of the search removes the sector from the phones', async () => {
-  await press(zhang, '交给别人');
-  await press(zhang.getByRole('dialog'), '王强 · 民警');
-  await lin.getByRole('region', { name: '带队和集合点' }).getByText('王强').waitFor();
+  await press(await lead(zhang), '交给别人');
+  await press(zhang, '王强 · 民警');
+  await ledBy(lin, '王强');
+  await Promise.all([zhang, lin].map(closeSheet));
   await button(zhang, '我找这一片').waitFor();
-  assert.equal(await zhang.getByText('各片情况').count(), 0);
+  assert.equal(await button(zhang, '调整分片').count(), 0);
 
   const before = await tones(zhang);
+  await pressAtDesk(li, '带队和集合点');
   await li.getByRole('region', { name: '带队和集合点' }).getByText('王强').waitFor();
   await press(li, '交给别人');
-  await li.getByRole('dialog').getByRole('button', { name: /^张福来/ }).click();
+  await li.getByRole('button', { name: /^张福来 ·/ }).click();
+  await closeSheet(li);
   await press(told(zhang, '现在由您带队'), '知道了');
   assert.equal(await tones(zhang), before + 1);
 
@@ -337,10 +378,12 @@ test('a desk that divides a search which nobody leads takes the lead', async () 
   await Promise.all([zhang, lin, gao, xu].map((page) => page.context().close()));
   ({ incident } = await call('disp-li', '/v1/alerts', { category: 'missing', place: { ...tree, words: '小学门口' }, source: 'phone', answers: { person: '6 岁男孩' } }));
   await select(li, /6 岁男孩/);
-  await press(li, '分片找');
-  await li.getByText(/片找完 0 片/).waitFor();
+  await press(await deskTab(li, '分片'), '分片找');
+  await li.getByText(/片，找完 0 片/).waitFor();
+  await pressAtDesk(li, '带队和集合点');
   await li.getByText('您在带队').waitFor();
-  await press(li, '换个地方分');
+  await closeSheet(li);
+  await adjust(li, '换个地方分');
   const before = (await team()).sectors[0].id;
   await tap(li, 0.9, 0.5);
   await until(async () => (await team()).sectors[0].id !== before);

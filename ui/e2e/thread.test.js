@@ -3,8 +3,11 @@
 import assert from 'node:assert/strict';
 import { after, before, beforeEach, test } from 'node:test';
 import { device, open } from './chromium.js';
+import { timeline as timelineOf } from './column.js';
 import { County } from './county.js';
-import { select } from './desk.js';
+import { searchField, select } from './desk.js';
+import { beginReport } from './firstpage.js';
+import { box as composer, messagesOf, openMessages } from './messages.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -29,8 +32,7 @@ const at = async (station, path, size) => {
   await page.goto(county.at(station, path));
   return page;
 };
-const thread = (page) => page.getByRole('list', { name: '办这件事的人说的' });
-const composer = (page) => page.getByRole('form', { name: '给办这件事的人写一句' });
+const thread = (page) => messagesOf(page).getByRole('log');
 
 /** Records a voice message of a second, and waits until it can be heard. */
 async function speak(form) {
@@ -47,9 +49,8 @@ async function hear(where) {
 
 test('a report, the village and the desk talk about one lamp', { timeout: 300_000 }, async () => {
   const lin = await at('xinzhuang', '/patrol?person=vol-lin', phone);
-  await lin.getByRole('button', { name: '其他事' }).click();
+  await beginReport(lin, '记一件事', '路灯');
   const report = lin.getByRole('dialog');
-  await report.getByRole('button', { name: /公共设施/ }).click();
   await speak(report);
   // Nothing large gets through now, and the page is loaded anew: the report is sent all the same, and what was said follows.
   await lin.route('**/v1/media', (route) => route.abort());
@@ -59,10 +60,10 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   const zhou = await at('xinzhuang', '/patrol?person=grid-zhou', phone);
   const row = zhou.getByRole('button', { name: /公共设施/ }).first();
   await row.waitFor();
-  assert.equal(await row.getByText(/新留言/).count(), 0, 'the voice message came before it was sent');
+  assert.equal(await row.getByText(/新消息/).count(), 0, 'the voice message came before it was sent');
   await lin.unroute('**/v1/media');
   await lin.reload();
-  await row.getByText('1 条新留言').waitFor();
+  await row.getByText('1 条新消息').waitFor();
   await row.click();
   await hear(thread(zhou));
   await composer(zhou).getByRole('textbox').fill('桥头那盏，我去看');
@@ -77,6 +78,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
 
   const li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
   await select(li, /公共设施/);
+  await openMessages(li);
   await thread(li).getByText('周敏').waitFor();
   await hear(thread(li).getByRole('listitem').filter({ hasText: '桥头那盏' }));
   await composer(li).getByRole('textbox').fill('电工下午到');
@@ -86,8 +88,8 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
 
   const answer = thread(zhou).getByRole('listitem').filter({ hasText: '电工下午到' });
   await answer.waitFor();
-  const [mine, theirs] = [await own.boundingBox(), await answer.boundingBox()];
-  assert.ok(mine.x > theirs.x, 'own words stand on the other side');
+  assert.match(await own.innerText(), /\d 您\n/);
+  assert.match(await answer.innerText(), /李静/);
   assert.deepEqual(strangers, [], 'no other host was asked');
 });
 
@@ -107,7 +109,7 @@ test('a long conversation shows its end at once, and the rest on request', { tim
 
   const zhou = await at('xinzhuang', '/patrol?person=grid-zhou', phone);
   const said = (n, page = zhou) => thread(page).getByText(`第${n}句`);
-  await zhou.getByRole('button', { name: /110 条新留言/ }).click();
+  await zhou.getByRole('button', { name: /110 条新消息/ }).click();
   await said(110).waitFor();
   assert.equal(await said(80).count(), 0, 'only the newest part was sent');
   const earlier = zhou.getByRole('button', { name: '看更早的留言' });
@@ -127,10 +129,11 @@ test('a long conversation shows its end at once, and the rest on request', { tim
   assert.equal(await thread(zhou).getByRole('listitem').count(), 125);
 
   const li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
-  await li.getByRole('searchbox').first().fill('第7句');
+  await (await searchField(li)).fill('第7句');
   await select(li, /纠纷/);
+  await openMessages(li);
   await said(125, li).waitFor();
-  const timeline = li.getByRole('region', { name: '时间线' });
+  const timeline = await timelineOf(li);
   await timeline.getByRole('button', { name: /看更早的（还有 \d+ 条）/ }).click();
   await timeline.getByText('第50句').waitFor();
   await timeline.getByRole('button', { name: /看更早的/ }).scrollIntoViewIfNeeded();

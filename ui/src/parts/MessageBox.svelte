@@ -30,6 +30,8 @@
 
   const words = $derived(draft.value.words.trim());
   const begun = $derived(Boolean(words || photo || voice));
+  /** The placeholder says enough about a channel until somebody begins to write. */
+  const warns = $derived(to.caution && (begun || to.kind === 'messaged'));
   const takesPhoto = $derived(to.kind === 'note' || to.kind === 'messaged');
 
   function submit(e: SubmitEvent): void {
@@ -54,7 +56,7 @@
     {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice small />{/if}
     {#if begun}<button type="submit">{say('desk.say.send')}</button>{/if}
   </form>
-  <p {id} class:hidden={!begun || !to.caution}>{to.caution || to.readers}</p>
+  <p {id} class:hidden={!warns}>{to.caution || to.readers}</p>
 {:else if begun}
   <div class="notice" role="alert">
     <span>{say('talk.unsent')} <strong>{words}</strong></span>
