@@ -134,11 +134,12 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
 test('words and voice reach a volunteer once, and answers reach the leader', { timeout: 300_000 }, async () => {
   await tell('disp-li', { kind: 'assigned', person: 'officer-wang' });
   for (const person of ['officer-wang', 'vol-lin', 'vol-gao']) await tell(person, { kind: 'accepted' });
-  await tell('officer-wang', { kind: 'led', person: 'officer-wang' });
   const wang = await at('hancun-post', '/patrol?person=officer-wang', handset);
   const lin = await at('caojiawu-works', '/patrol?person=vol-lin', handset);
+  await tell('officer-wang', { kind: 'led', person: 'officer-wang' });
   await wang.getByRole('button', { name: /走失人员.*已签收/ }).click();
   await lin.getByRole('button', { name: /走失人员.*答应去/ }).waitFor();
+  await press(wang, '知道了'); // that he leads
   await (await address(wang, '只对民警')).getByPlaceholder('志愿者看不到').waitFor();
   const [[before], [leaderBefore]] = [await tones(lin), await tones(wang)];
 
@@ -149,7 +150,8 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   await shot(lin, 'bar');
   const link = await cuttable(lin);
   await lin.reload();
-  await unlock(lin);
+  await lin.getByRole('heading', { name: /^急事/ }).click(); // any touch allows sound
+  await lin.getByRole('switch').getByText('值守中').waitFor();
   await bar.getByRole('button', { name: /王强/ }).click();
   await bar.waitFor({ state: 'detached' });
   assert.notEqual((await tones(lin))[1], 'announced', 'it sounded again after a reload');

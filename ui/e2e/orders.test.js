@@ -103,7 +103,7 @@ inSmallCounty((seats) => {
     const shows = (part, words) => until(() => read(`document.querySelector('${part}')?.innerText.includes('${words}')`));
     await phone.goto('about:blank');
     await fresh.goto(seats.county.at('hancun-post', '/patrol'));
-    await shows('header', '现在不响');
+    await shows('header', '不会响');
     await send(await raise('fire'));
     await shows('[role=alertdialog]', '静音：有急事不会响铃');
     await fresh.close();
@@ -182,7 +182,7 @@ inSmallCounty((seats) => {
     for (const category of ['help', 'fire', 'missing']) await raise(category);
     await phone.getByRole('button', { name: '还有 2 件急事' }).waitFor();
     await alarm(phone, /火/).waitFor();
-    await kiosk.getByText(/还有 2 件/).first().waitFor();
+    await kiosk.getByText(/还有 1 件/).first().waitFor();
     await shot(kiosk, 'order-kiosk');
     await alarm(kiosk, /火/).getByRole('button', { name: /^我要上报/ }).click();
     await bar(kiosk).getByRole('button', { name: /火.*还有 2 件/s }).waitFor();

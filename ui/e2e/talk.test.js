@@ -81,7 +81,9 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await button(ren, '回首页').click();
   await touches(zhou, 'Write to the reporter', async () => {
     await button(zhou, '给反映人留言').click();
-    await write(card(zhou), '我来看看');
+    await zhou.keyboard.press('End');
+    await zhou.keyboard.insertText('我来看看');
+    await button(zhou, '发送').click();
   });
   await button(ren, /1 条新消息/).click();
   await ren.getByText('我来看看').waitFor();

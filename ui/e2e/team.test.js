@@ -243,6 +243,7 @@ test('a report can be undone, and a sector given back', async () => {
 
 test('a searcher without a link keeps his sector, reports it, and catches up', async () => {
   const own = await sectorOf('vol-gao');
+  await press(gao, '收到'); // an order keeps the bar
   await gao.link(false);
   await gao.clock.fastForward(30_000);
   await told(gao, '连接中断').waitFor();

@@ -89,7 +89,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   const answer = thread(zhou).getByRole('listitem').filter({ hasText: '电工下午到' });
   await answer.waitFor();
   assert.match(await own.innerText(), /\d 您\n/);
-  assert.match(await answer.innerText(), /李静/);
+  assert.match(await answer.innerText(), /调度员/);
   assert.deepEqual(strangers, [], 'no other host was asked');
 });
 

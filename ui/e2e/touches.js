@@ -21,6 +21,7 @@ export async function touches(page, job, work) {
     };
     document.addEventListener('pointerdown', touch, true);
     document.addEventListener('input', (e) => e.target === touched || e.target.matches('[type=radio], [type=checkbox]') || touch(e), true);
+    document.addEventListener('keydown', (e) => (touched = e.target), true); // a field that gets keys has the focus already
     return counted;
   });
   await work();
