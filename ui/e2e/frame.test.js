@@ -1,12 +1,29 @@
 // In a county's worst minute every screen is still a frame: what the next minute needs is in view, and no text is too small.
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { before, test } from 'node:test';
 import { violations } from './axe.js';
 import { fromHeader, queue, select } from './desk.js';
+import { matter } from './firstpage.js';
 import { assertFrame } from './inview.js';
-import { inSmallCounty, onDuty, wide } from './seats.js';
+import { messagesOf } from './messages.js';
+import { tab } from './phone.js';
+import { inSmallCounty, narrow, onDuty, wide, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
-import { description, WorstMinute } from './worst.js';
+import { description, order, places, WorstMinute } from './worst.js';
+
+/** A phone of 360x640 with its text at 130 %. */
+const largeText = { width: 277, height: 492 };
+const button = (page, name) => page.getByRole('main').getByRole('button', { name });
+
+/** Checks a phone's screen at both sizes. roomy is needed only at the usual one, and tight only in large text. */
+async function assertPhone(page, name, needed, { roomy = [], tight = [] }) {
+  for (const [viewport, more] of [[narrow.viewport, roomy], [largeText, tight]]) {
+    await page.setViewportSize(viewport);
+    await assertFrame(page, 'phone', [...more, ...needed, button(page, '更多'), button(page, /^需要支援/)]);
+    await shot(page, name);
+    assert.deepEqual(await violations(page), [], name);
+  }
+}
 
 inSmallCounty((seats) => {
   let worst;
@@ -60,5 +77,68 @@ inSmallCounty((seats) => {
     await shot(desk, 'desk-english');
     await assertFrame(desk, 'desk', [desk.getByRole('banner').getByRole('button', { name: 'More' }), desk.getByRole('tablist')]);
     await desk.context().close();
+  });
+});
+
+// The phones have a county of their own, in which no other alarm rings over their screens.
+inSmallCounty((seats) => {
+  let worst;
+  before(async () => {
+    worst = new WorstMinute(seats.county);
+    await worst.search();
+    await worst.order();
+  });
+
+  async function phoneOf(person) {
+    const page = await seats.phone(person, { at: places[person] });
+    await page.getByRole('button', { name: '使用设备定位' }).click();
+    return page;
+  }
+
+  test('a searcher has the whole order, whom to look for, her sector and her next step in view', async () => {
+    await worst.act('vol-xu', { kind: 'checked_in', minutes: 8 });
+    const xu = await phoneOf('vol-xu');
+    await matter(xu, /疑似拐骗/).click();
+    const map = xu.getByRole('region', { name: /地图/ });
+    const needed = [xu.getByText(order), button(xu, '收到'), xu.getByText(description), xu.getByText(/^最后看到/), xu.getByText('您在找 2 号片'), button(xu, '找完了，没有'), button(xu, '看到了')];
+    await assertPhone(xu, 'searcher', needed, { roomy: [map, button(xu, /分钟内报平安/)], tight: [button(xu, '看地图')] });
+
+    const support = await button(xu, /^需要支援/).boundingBox();
+    await button(xu, '看地图').click();
+    await assertFrame(xu, 'phone', [map, xu.getByText(order)]);
+    await shot(xu, 'searcher-map');
+    assert.deepEqual(await button(xu, /^需要支援/).boundingBox(), support);
+    await xu.context().close();
+  });
+
+  test('the leader has a call for support, three tabs and 找到了 in view', async () => {
+    const wang = await phoneOf('officer-wang');
+    await matter(wang, /疑似拐骗/).click();
+    await worst.callForSupport();
+    await wang.getByRole('alertdialog').getByRole('button', { name: '收到' }).click();
+    const needed = [wang.getByText(/林晓 ?请求支援/), button(wang, '我去支援'), wang.getByText(description), wang.getByText(/^最后看到.*往南/), wang.getByRole('tablist'), ...['对大家喊话', '找到了', '看到了'].map((name) => button(wang, name))];
+    await assertPhone(wang, 'leader', needed, { roomy: [wang.getByText('2 片没人找'), button(wang, '调整分片')], tight: [button(wang, '看地图')] });
+    await tab(wang, '消息');
+    await assertFrame(wang, 'phone', [button(wang, '我去支援'), messagesOf(wang).getByRole('textbox')]);
+    await shot(wang, 'leader-messages');
+    await wang.context().close();
+  });
+
+  test('a quarrel has its card, a box for notes and one next step in view', async () => {
+    const note = '邻居盖房，雨水灌进院里';
+    const { incident } = await (await worst.as('disp-li')).post('/v1/alerts', { category: 'dispute', note, place: { ...xinzhuang, words: '北街 12 号' }, answers: { blows: 'no', first: 'village' } });
+    const zhou = await phoneOf('grid-zhou');
+    await zhou.getByRole('button', { name: '收到' }).click();
+    await matter(zhou, new RegExp(note)).click();
+    await button(zhou, '我来办').click();
+    await button(zhou, /^说和了/).waitFor();
+    for (let k = 1; k <= 8; k++) await worst.act('grid-zhou', { kind: 'note', words: `第 ${k} 次上门：管子钱 400 元谁出，还没谈拢。` }, incident);
+    await zhou.getByText('第 8 次上门').waitFor();
+    const needed = [zhou.getByText(note), messagesOf(zhou).getByRole('textbox'), button(zhou, /^说和了/), button(zhou, '办不了')];
+    await assertPhone(zhou, 'quarrel', needed, { roomy: [zhou.getByText('您在办'), zhou.getByText(/到期，还剩/)] });
+    await button(zhou, '办不了').click();
+    await assertFrame(zhou, 'phone', [zhou.getByRole('button', { name: /^转交部门/ }), zhou.getByRole('button', { name: /^交给乡镇/ })]);
+    await shot(zhou, 'cannot');
+    await zhou.context().close();
   });
 });

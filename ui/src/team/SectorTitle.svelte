@@ -22,10 +22,10 @@
 </script>
 
 {#if sector}
-  <p>
+  <span>
     <strong role="status">{say(held ? 'team.now.held' : 'team.now.offered', { name: sector.name })}</strong>
     <span class="quiet">{[brief ? '' : far, remark].filter(Boolean).join(' · ')}</span>
-  </p>
+  </span>
 {/if}
 
 <style>

@@ -43,15 +43,20 @@
   ]);
 </script>
 
+{#snippet title()}
+  {#if searcher.sector}<SectorTitle {desk} {searcher} brief={folded} />{:else if !over}<strong class="doing">{doing}</strong>{/if}
+{/snippet}
+
 {#snippet view()}
   <div class="view" class:folded>
-    {#if folded || (!over && !(task.tabbed && task.leads && task.searching))}
-      <div class="head">
-        {#if searcher.sector}<SectorTitle {desk} {searcher} brief={folded} />{:else if !over}<p class="doing">{doing}</p>{/if}
-        {#if !wide}<TimerLink {task} offers={!folded} />{/if}
-        {#if folded}<button type="button" class="plain open" onclick={() => (task.mapWanted = true)}>{say('sheet.map.open')} <span aria-hidden="true">›</span></button>{/if}
-      </div>
-    {:else}<div class="timer"><TimerLink {task} /></div>{/if}
+    {#if folded}
+      <button type="button" class="plain open" onclick={() => (task.mapWanted = true)}>
+        {#if !task.tabbed}{@render title()}{/if}
+        <TimerLink {task} text />
+        <strong class="link">{say('sheet.map.open')} <span aria-hidden="true">›</span></strong>
+      </button>
+    {:else if over || (task.leads && task.searching)}<div class="foot"><TimerLink {task} /></div>
+    {:else}<div class="head">{@render title()}{#if !wide}<TimerLink {task} offers />{/if}</div>{/if}
     <div class="map">
       {#key folded}
         <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={caller ?? searcher.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
@@ -71,7 +76,7 @@
   {/if}
 {/snippet}
 
-<div class="card" class:tabbed={task.tabbed} bind:clientHeight={room}>
+<div class="card" bind:clientHeight={room}>
   {#if task.tabbed}
     <Tabs {tabs} bind:open={task.tab}>
       {#if task.tab === 'map'}{@render view()}
@@ -112,9 +117,7 @@
   }
   .doing {
     font-size: 20px;
-    font-weight: 700;
   }
-  .timer,
   .foot {
     flex: none;
     padding: 0 16px;
@@ -141,22 +144,23 @@
     position: relative;
     flex-direction: row;
   }
-  .folded .head {
-    flex: 1;
-    flex-direction: column;
-    align-items: flex-start;
-    justify-content: center;
-    min-height: 0;
-    padding: 0 0 0 12px;
-  }
   .folded .map {
     flex: 0 0 36%;
   }
-  /* Folded, the whole card is the target that opens the map. */
-  .folded .head :global(button) {
-    min-height: 0;
-    padding: 0;
+  .open {
+    display: grid;
+    flex: 1;
+    align-content: center;
+    padding: 0 0 0 12px;
+    color: var(--ink);
+    font-weight: 400;
+    line-height: 1.25;
+    text-align: left;
   }
+  .link {
+    color: var(--act);
+  }
+  /* The small map is part of the target. */
   .open::after {
     content: '';
     position: absolute;
@@ -165,9 +169,6 @@
     bottom: 0;
     left: 0;
     z-index: 1;
-  }
-  .tabbed .folded .head > :global(p) {
-    display: none;
   }
   @media (min-height: 601px) {
     .card :global([role='tab']) {
