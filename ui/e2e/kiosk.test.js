@@ -226,7 +226,7 @@ test('large mode enlarges and reads aloud, and ends with the next person', { tim
   await heard('已发出');
   const [help] = (await incidents('help')).filter((i) => i.alarm.open);
   await as('grid-zhou', `/v1/incidents/${help.id}/events`, { kind: 'accepted' });
-  await heard('答应去');
+  await heard('1 位村民答应去');
   await shot(kiosk, 'large-receipt');
   assert.deepEqual(await violations(kiosk), []);
   assert.equal(await kiosk.evaluate(() => window.said.filter((s) => s.includes('已发出')).length), 1, 'each step is said once');

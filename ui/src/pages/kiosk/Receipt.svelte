@@ -51,7 +51,8 @@
   $effect(() => {
     const { title, more, coming = '', unsent } = headline;
     const sounding = desk.alarms.ringing.some((a) => !a.aside);
-    if (!ease.large || !sayable || !call || sounding || (!id && !unsent)) return;
+    // The first question comes with the incident, and would cut off a headline that was said before it.
+    if (!ease.large || !sayable || !call || sounding || (!i && !unsent)) return;
     const parts = [title, coming, question];
     const fresh = parts.filter((words) => !call.said?.includes(words)).flatMap((words) => (words === title && !coming ? [title, more] : [words]));
     if (!fresh.some(Boolean)) return;
