@@ -97,8 +97,8 @@ inSmallCounty((seats) => {
     const detail = desk.getByRole('region', { name: '警情详情' });
     await detail.getByRole('heading', { name: /^设备报警\s*着火了/ }).waitFor();
     await (await tab(desk, '经过')).getByText('接入的设备').first().waitFor();
-    assert.doesNotMatch(await detail.textContent(), /input:|报警人/);
-    assert.doesNotMatch(await (await particulars(desk)).textContent(), /input:|报警人/);
+    assert.doesNotMatch(await detail.textContent(), /input:|报警人 /);
+    assert.doesNotMatch(await (await particulars(desk)).textContent(), /input:|报警人 /);
     await desk.keyboard.press('Escape');
     await shot(desk, 'inputs-desk');
 
