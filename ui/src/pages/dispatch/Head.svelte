@@ -81,6 +81,7 @@
     flex: 1 1 auto;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 3;
+    line-clamp: 3;
     overflow: hidden;
     font-size: 20px;
     overflow-wrap: anywhere;

@@ -12,11 +12,10 @@
   import News from '../../parts/News.svelte';
   import Written from '../../parts/Written.svelte';
   import { cardWords } from '../../words/cards.svelte';
-  import { cellWords, reporterWords } from '../../words/phrases';
-  import { say, sayName } from '../../words/words.svelte';
-  import Answers from './Answers.svelte';
+  import { questionAsAnswered } from '../../words/former.svelte';
+  import { answerWords, cellWords, reporterWords } from '../../words/phrases';
+  import { chosen, say, sayName } from '../../words/words.svelte';
   import Caller from './Caller.svelte';
-  import Jurisdiction from './Jurisdiction.svelte';
   import { otherReports } from './facts';
   import { titleWords } from './titles';
 
@@ -24,12 +23,18 @@
   const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
 
   const cell = $derived(desk.county.cells.find((c) => c.cell === i.cell));
+  const category = $derived(desk.county.category(i.category));
+  /** Also the questions that were answered and have been removed since. */
+  const questions = $derived([...new Set([...(category?.asks ?? []).map((q) => q.id), ...Object.keys(i.told ?? {})])]);
+  const whose = $derived(i.jurisdiction);
+  // A village with a single grid has the same name twice.
+  const path = $derived((whose?.path ?? []).filter((name, k, all) => name !== all[k - 1]));
 </script>
 
 <Dialog title={say('desk.particulars.title', { what: titleWords(desk, i) })} {close}>
   <div>
     <p>
-      {#if i.caller ?? !isFromDevice(i)}<span class="quiet">{reporterWords(desk.county.category(i.category))}</span> <Caller {desk} report={i} />{/if}
+      {#if i.caller ?? !isFromDevice(i)}<span class="quiet">{reporterWords(category)}</span> <Caller {desk} report={i} />{/if}
       <Written text={i.note} />
     </p>
     {#each otherReports(i, desk.county) as o (o.id)}
@@ -43,11 +48,22 @@
     <Nearby {desk} incident={i} />
   </div>
   <dl>
-    <Answers {desk} incident={i} />
+    {#each questions as id (id)}
+      {@const answer = i.told?.[id]}
+      {@const q = answer ? questionAsAnswered(category, id, answer, i) : category?.asks?.find((x) => x.id === id)}
+      {#if q}
+        <dt>{q.name[chosen.language]}</dt>
+        <dd class:quiet={!answer}><Written text={answer ? (q.chooses ? desk.county.nameOf(answer) : answerWords(q, answer)) : say('asks.none')} /></dd>
+      {/if}
+    {/each}
     <dt>{say('dispatch.new.grade')}</dt><dd>{say(`grade.${i.grade}`)} · {sayName('status', i.status)}</dd>
     {#if i.alarm.open && i.card.what}<dt>{say('desk.particulars.card')}</dt><dd>{cardWords(i.card.what)}</dd>{/if}
-    <Jurisdiction {desk} incident={i} />
-    {#if i.source}<dt>{say('dispatch.source')}</dt><dd>{sayName('source', isCall(i.raised_by) ? 'call' : sourceOf(i, desk.county.category(i.category)))}</dd>{/if}
+    {#if whose && path.length}
+      <dt>{say('whose.path')}</dt><dd>{path.join(' › ')}</dd>
+      {#if whose.handles}<dt>{say('whose.handles')}</dt><dd>{sayName('level', whose.level)} · {whose.handles}</dd>{/if}
+      {#if whose.people?.length}<dt>{say('whose.people')}</dt><dd>{whose.people.map((p) => desk.county.nameOf(p)).join(' · ')}</dd>{/if}
+    {/if}
+    {#if i.source}<dt>{say('dispatch.source')}</dt><dd>{sayName('source', isCall(i.raised_by) ? 'call' : sourceOf(i, category))}</dd>{/if}
     {#if i.outside_number}<dt>{say('dispatch.outside')}</dt><dd class="figures">{i.outside_number}</dd>{/if}
     {#if i.raised_by && !isCall(i.raised_by) && !isFromDevice(i)}<dt>{say('desk.particulars.by')}</dt><dd>{desk.county.nameOf(i.raised_by)}</dd>{/if}
     {#if i.station}<dt>{say('dispatch.station')}</dt><dd>{desk.county.stationName(i.station)}</dd>{/if}
@@ -71,7 +87,7 @@
     gap: 2px 12px;
     margin-top: 12px;
   }
-  dl :global(dt) {
+  dt {
     color: var(--quiet);
   }
 </style>
