@@ -31,6 +31,10 @@
     grid-auto-rows: 1fr;
     gap: inherit;
   }
+  /* Two phrases stand one below the other, however wide the door. */
+  .main :global(strong) {
+    max-width: min(7.5em, 100%);
+  }
   .rest {
     display: flex;
     gap: inherit;

@@ -53,8 +53,17 @@
     visit.touch();
   }
 
+  /** Draws the boundary's content anew after it has failed. */
+  let redraw: (() => void) | undefined;
+
+  function recover(): void {
+    visit.home();
+    redraw?.();
+  }
+
   /** Rethrows the error outside the boundary, so that the console shows it. */
-  function tell(error: unknown): void {
+  function tell(error: unknown, reset: () => void): void {
+    redraw = reset;
     setTimeout(() => {
       throw error;
     });
@@ -121,15 +130,9 @@
       <!-- A component that fails to render must not take the panic button with it. -->
       <svelte:boundary onerror={tell}>
         {#key visit.turn}<Front {desk} {visit} {page} />{/key}
-        {#snippet failed(_, again)}
+        {#snippet failed()}
           <p role="alert">{say('kiosk.broken')}</p>
-          <button
-            type="button"
-            onclick={() => {
-              visit.home();
-              again();
-            }}>{say('app.back')}</button
-          >
+          <button type="button" onclick={recover}>{say('app.back')}</button>
         {/snippet}
       </svelte:boundary>
     </div>

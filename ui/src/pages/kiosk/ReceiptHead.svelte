@@ -20,7 +20,7 @@
 <header class="card {headline.tone}" class:dials>
   <div class="state">
     <h2 id="receipt" aria-live="polite">{headline.title}</h2>
-    <p class="more">{#if headline.officer}<strong>{headline.officer}</strong>{' '}{/if}{headline.more}</p>
+    <p class="more">{#if headline.officer}<strong>{headline.officer}</strong>{/if} {headline.more}</p>
     {#if services.length}
       <p class="call">
         <span>{say(headline.tone === 'trouble' ? 'receipt.call.now' : 'receipt.call.too')}</span>
