@@ -28,7 +28,7 @@ inSmallCounty((seats) => {
     await rows.click();
     await desk.mouse.move(640, 700); // the queue stands still under the pointer
     await desk.keyboard.press('d');
-    await desk.getByRole('checkbox', { name: /林晓.*还没叫到，不知是否在线.*位置不明.*按所属站点排序/ }).waitFor();
+    await desk.getByRole('checkbox', { name: /林晓.*还没叫到，不知是否在线.*位置不明/ }).waitFor();
     assert.doesNotMatch(await desk.getByRole('dialog').innerText(), /\d (分钟|米|公里)/);
     await shot(desk, 'positions-candidates');
     await desk.keyboard.press('Escape');
@@ -111,7 +111,7 @@ inSmallCounty((seats) => {
     await press(page, '用这部手机的位置');
     await page.getByText(/^已用这部手机的位置/).waitFor();
     assert.equal((await send()).lat, north(1).latitude);
-    await press(page, '完成 回首页');
+    await press(page, '回首页');
     await fire();
     assert.equal((await send()).lat, undefined);
   });

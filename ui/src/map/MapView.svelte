@@ -7,7 +7,7 @@
   import { colleaguesOf } from '../lib/county/colleagues';
   import type { County } from '../lib/county/county.svelte';
   import { fromDatum, toDatum, type Datum } from '../lib/geo/datum';
-  import { pointOf } from '../lib/geo/geo';
+  import { distance, pointOf } from '../lib/geo/geo';
   import { unmapped } from '../lib/geo/unmapped';
   import { ringLabel, ringStartWords, sinceWords } from '../words/lastseen';
   import { distanceWords } from '../words/phrases';
@@ -92,6 +92,8 @@
   const streetZoom = 15;
   /** The zoom at which a few lanes fill it. */
   const laneZoom = 17;
+  /** A map of sectors shows the incident's place too, if it is within so many metres of them. */
+  const besideWithin = 1000;
 
   let box: HTMLElement;
   let map = $state.raw<L.Map>();
@@ -181,7 +183,9 @@
   function fit(): void {
     const close = focus && (near || !overview);
     const ground = close || near ? (overlay?.places ?? []) : [];
-    if (ground.length) return steer(() => map?.fitBounds([...ground, ...calling].map(drawnAt), { paddingTopLeft: [24, near ? 40 : 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
+    const scene = near ? undefined : pointOf(focus?.place);
+    const beside = scene && ground.some((p) => distance(p, scene) < besideWithin) ? [scene] : [];
+    if (ground.length) return steer(() => map?.fitBounds([...ground, ...beside, ...calling].map(drawnAt), { paddingTopLeft: [24, near ? 40 : 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
     const places = close
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview

@@ -17,7 +17,8 @@
   import OpenAlarms from './OpenAlarms.svelte';
   import PlaceField from '../../map/PlaceField.svelte';
   import SidePanel from './SidePanel.svelte';
-  import { chosen, say } from '../../words/words.svelte';
+  import { categoryWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
   import { formatWay, wayGiven } from '../../lib/incident/way';
   import WayFields from './WayFields.svelte';
 
@@ -75,7 +76,7 @@
       {say('dispatch.new.category')}
       <select bind:value={draft.category} data-first required>
         <option value="" disabled></option>
-        {#each categories as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
+        {#each categories as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
       </select>
     </label>
     <PlaceField county={desk.county} bind:place={draft.place} hint={placeHint(category ?? categories[0], answers)} />

@@ -102,7 +102,7 @@
   }
   .where {
     flex: none;
-    max-width: 60%;
+    max-width: 8em;
     margin-left: 3px;
   }
   .clock {

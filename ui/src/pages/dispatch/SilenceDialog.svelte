@@ -5,9 +5,9 @@
   import { poll } from '../../lib/time/poll';
   import CountyMap from '../../map/CountyMap.svelte';
   import Dialog from '../../parts/Dialog.svelte';
-  import { distanceWords } from '../../words/phrases';
+  import { categoryWords, distanceWords } from '../../words/phrases';
   import { reasonOf } from '../../words/reason';
-  import { chosen, say } from '../../words/words.svelte';
+  import { say } from '../../words/words.svelte';
 
   // Where an alert raised now would reach nobody, as a table and a map. It names no people.
   const { desk, close }: { desk: Desk; close: () => void } = $props();
@@ -45,7 +45,7 @@
     <label>
       {say('silence.category')}
       <select value={category} onchange={(e) => (picked = e.currentTarget.value)} data-first>
-        {#each alarming as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
+        {#each alarming as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
       </select>
     </label>
     <p class="quiet">{say('silence.what')}</p>
@@ -71,7 +71,7 @@
           {/each}
         </tbody>
       </table>
-      <div class="map"><CountyMap county={desk.county} incidents={[]} silence={silence.spots} select={() => undefined} /></div>
+      <div class="map"><CountyMap county={desk.county} incidents={[]} silence={silence.spots} label={say('silence.title')} select={() => undefined} /></div>
     </div>
   {/if}
 </Dialog>

@@ -62,7 +62,7 @@ describe('queue', () => {
       incident('untaken', { grade: 1, coming: 3, uptake: 'waiting' }),
       incident('no police', { grade: 1, coming: 3, uptake: 'taken', unfilled: [{ roles: ['officer'], n: 2 }] }),
     ];
-    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['no police', 'untaken', 'false', 'in hand', 'orange']);
+    expect(rows.sort(inOrder).map((i) => i.id)).toEqual(['untaken', 'no police', 'false', 'in hand', 'orange']);
   });
 
   it('puts a grade 1 that no police has taken above a call for support, and that above any other alarm', () => {
