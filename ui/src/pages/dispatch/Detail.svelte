@@ -105,11 +105,11 @@
               {#if answersProposal(i)}<Answering {desk} incident={i} />{/if}
               <Course {desk} incident={i} />
               <Links {desk} incident={i} {show} />
+              <MergedReports {desk} incident={i} {unmerge} />
             </div>
             <section aria-label={say('dispatch.timeline')}>
               <PagedTimeline {desk} incident={i} turns={i.turns} card={!isClosed(i) && may(i, 'card_updated') ? putOnCard : undefined} onCard={i.card?.photo} />
             </section>
-            <MergedReports {desk} incident={i} {unmerge} />
           {/if}
         </Tabs>
       </div>
@@ -158,7 +158,8 @@
   }
   .course {
     display: grid;
-    gap: 8px;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 4px;
     padding-top: 8px;
   }
   section {

@@ -40,7 +40,7 @@
 
 <header>
   {#if i.grade < 4}<GradeMark grade={i.grade} />{/if}
-  <h2>{#if i.drill}<DrillMark />{/if}<DeviceMark of={i} {category} />{categoryWords(category, i.category)} · {spotWords(i.place, desk.county.gridName) || whereWords(desk, i)}</h2>
+  <h2>{#if i.drill}<DrillMark />&nbsp;{/if}<DeviceMark of={i} {category} />{categoryWords(category, i.category)} · {spotWords(i.place, desk.county.gridName) || whereWords(desk, i)}</h2>
   <p class="state quiet">
     {#if i.sealed}<strong>{say('desk.sealed')}</strong>{/if}
     {#if i.status === 'reported' || (i.alarm.open && !isClosed(i))}<span>{say(`grade.${i.grade}`)}</span>{:else}<strong>{sayName('status', i.status)}</strong>{/if}

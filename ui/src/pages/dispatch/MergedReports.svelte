@@ -32,7 +32,6 @@
 <style>
   section {
     display: flex;
-    flex: none;
     align-items: flex-start;
   }
   details {
@@ -40,7 +39,10 @@
     min-width: 0;
   }
   summary {
-    padding: 11px 0;
+    overflow: hidden;
+    line-height: 44px;
+    text-overflow: ellipsis;
+    white-space: nowrap;
     cursor: pointer;
   }
   strong {

@@ -27,8 +27,9 @@
   const best = $derived(ready.find((p) => p.person === held) ?? ready[0]);
   const fix = $derived(best?.seen ? { at: best.seen, accuracy: best.accuracy, by_hand: best.by_hand } : undefined);
 
-  function press(): void {
-    if (!best || sent) return;
+  function press(e: MouseEvent): void {
+    // The second click may have been meant for the button that stood here before.
+    if (!best || sent || e.detail > 1) return;
     sent = best;
     held = undefined; // the button is replaced, so the pointer never leaves it
     send([sent]);

@@ -85,7 +85,7 @@
     font-weight: 700;
   }
   .quiet {
-    font-size: 13px;
+    font-size: 14px;
     font-weight: 400;
   }
 </style>
