@@ -225,4 +225,14 @@
       gap: 0;
     }
   }
+  @media (max-width: 600px) and (min-width: 340px) and (min-height: 600px) {
+    .card {
+      --title: 24px;
+      --side: 14px;
+      --between: 10px;
+    }
+    .body {
+      padding-top: 12px;
+    }
+  }
 </style>

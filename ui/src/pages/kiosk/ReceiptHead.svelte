@@ -9,6 +9,7 @@
 
   const dials = $derived(r.desk.page === 'report');
   const services = $derived(headline.unsent || r.ringing ? r.uncalled : []);
+  const urge = $derived(!r.alarm ? 'receipt.call.urgent' : headline.tone === 'trouble' ? 'receipt.call.now' : 'receipt.call.too');
   const pin = $derived(r.call?.sealed ? '' : r.call?.pin);
   const keep = $derived.by(() => {
     if (pin) return 'receipt.keep.secret';
@@ -17,13 +18,13 @@
   });
 </script>
 
-<header class="card {headline.tone}" class:dials>
+<header class="card {headline.tone}">
   <div class="state">
     <h2 id="receipt" aria-live="polite">{headline.title}</h2>
     <p class="more">{#if headline.officer}<strong>{headline.officer}</strong>{/if} {headline.more}</p>
     {#if services.length}
       <p class="call">
-        <span>{say(headline.tone === 'trouble' ? 'receipt.call.now' : 'receipt.call.too')}</span>
+        <span>{say(urge)}</span>
         {#each services as s (s)}
           <svelte:element this={dials ? 'a' : 'strong'} class="service figures" href={dials ? `tel:${s}` : undefined} title={say(`service.${s}`)}>{s}</svelte:element>
         {/each}
@@ -119,9 +120,6 @@
     h2 {
       grid-column: 1 / -1;
     }
-    .more {
-      align-self: center;
-    }
     .call {
       display: flex;
       grid-area: 3 / 1 / 4 / 3;
@@ -136,6 +134,15 @@
     .facts {
       padding: 4px 10px;
       line-height: 1.25;
+    }
+  }
+  @media (max-width: 600px) and (min-width: 340px) and (min-height: 600px) {
+    header {
+      --title: 26px;
+    }
+    .state,
+    .facts {
+      padding: 12px 14px;
     }
   }
 </style>

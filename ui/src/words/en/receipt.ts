@@ -23,6 +23,7 @@ export const enReceipt: Record<keyof typeof zhReceipt, string> = {
   'receipt.not_left': 'not left yet',
   'receipt.minutes': 'about {n} min',
   'receipt.call.now': 'Call now',
+  'receipt.call.urgent': 'If urgent',
   'receipt.call.too': 'Also call',
   'receipt.note': 'Write down the number and PIN',
   'receipt.keep.secret': 'Tell nobody',

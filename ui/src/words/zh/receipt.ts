@@ -22,6 +22,7 @@ export const zhReceipt = {
   'receipt.not_left': '还没出发',
   'receipt.minutes': '约 {n} 分钟到',
   'receipt.call.now': '请马上打',
+  'receipt.call.urgent': '急事请打',
   'receipt.call.too': '请同时打',
   'receipt.note': '请记下编号和查询码',
   'receipt.keep.secret': '别告诉别人',
