@@ -76,7 +76,7 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   await change.getByLabel('密码', { exact: true }).fill(password);
   await change.getByRole('button', { name: '坐下值班' }).click();
   await change.waitFor({ state: 'detached' });
-  await page.getByText('赵海', { exact: true }).waitFor();
+  await page.getByRole('button', { name: '赵海 值班' }).waitFor();
   assert.equal(await form.getByLabel(/^情况/).inputValue(), '两家为房檐滴水争吵');
   await shot(page, 'changed');
   await form.getByRole('button', { name: '提交' }).click();
@@ -206,9 +206,8 @@ test('a kiosk whose station fails continues at a neighbouring station under its 
   const kiosk = await at(desk, county.kiosk('xinzhuang'));
   await kiosk.getByRole('button', { name: /^知道了/ }).click(); // the missing-person alarm of the previous test is still open
   await front(kiosk).getByRole('button', { name: /^着火了/ }).waitFor();
-  const elsewhere = kiosk.waitForEvent('websocket', (socket) => new URL(socket.url()).host !== new URL(kiosk.url()).host);
   await county.kill('xinzhuang');
-  await (await elsewhere).waitForEvent('framereceived');
+  await kiosk.locator('[role=status][data-station]:not([data-station=xinzhuang])').waitFor();
   await raise(kiosk, 'fire');
   await isSent(kiosk);
   await kiosk.getByRole('heading', { name: '辛屯村站', level: 1 }).waitFor();

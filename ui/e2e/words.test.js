@@ -96,7 +96,7 @@ inSmallCounty((seats) => {
     await command('D 王强 0321');
     await desk.keyboard.press('ArrowDown');
     await desk.keyboard.press('Enter');
-    await (await timeline(desk)).getByText('派警 王强（民警·韩村镇派出所·尾号0321）').waitFor({ state: 'attached' });
+    await (await timeline(desk)).getByText('派 王强（民警·韩村镇派出所·尾号0321）').waitFor({ state: 'attached' });
     await shot(desk, 'words-sent');
 
     await admin.post(`/v1/people/${leaver}/end`, {});
@@ -105,7 +105,7 @@ inSmallCounty((seats) => {
     await command(`/${chosen}`);
     await desk.getByRole('option', { selected: true, name: chosen }).waitFor();
     await desk.keyboard.press('Enter');
-    await (await timeline(desk)).getByText('派警 王强（不在岗·韩村镇派出所）').waitFor({ state: 'attached' });
+    await (await timeline(desk)).getByText('派 王强（不在岗·韩村镇派出所）').waitFor({ state: 'attached' });
     // The station takes him off the incident by itself.
     await detail().getByRole('listitem', { includeHidden: true }).filter({ hasText: '系统自动' }).first().waitFor({ state: 'attached' });
     assert.doesNotMatch(await desk.locator('#app').textContent(), ids);
