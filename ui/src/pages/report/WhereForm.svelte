@@ -42,7 +42,7 @@
     </select>
   </label>
 {/if}
-{#if open || typed}<label>{say('report.where')} <small class="quiet">{readers}</small><input bind:value={where.words} maxlength="200" autocomplete="off" /></label>{/if}
+{#if open || typed || reports.asksVillage}<label>{say('report.where')} <small class="quiet">{readers}</small><input bind:value={where.words} maxlength="200" autocomplete="off" /></label>{/if}
 {#if open || reports.asksVillage}
   {#if where.own}
     {@const accuracy = where.own.radius ?? 0}

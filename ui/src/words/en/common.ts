@@ -137,7 +137,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'kind.void': 'Declared void',
   'kind.graded': 'Graded',
   'kind.corrected': 'Corrected',
-  'kind.wave': 'Wave {n}, {ring}',
+  'kind.wave': 'Called people, {ring}',
   'kind.wave.continues': 'Sounds again, {ring}',
   'kind.receipts': 'Receipts counted',
   'kind.support_settled': 'Call for support settled',

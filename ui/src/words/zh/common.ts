@@ -136,7 +136,7 @@ export const zhCommon = {
   'kind.void': '不予受理',
   'kind.graded': '定级',
   'kind.corrected': '更正',
-  'kind.wave': '第 {n} 波呼叫，{ring}',
+  'kind.wave': '呼叫，{ring}',
   'kind.wave.continues': '再次呼叫，{ring}',
   'kind.receipts': '送达统计',
   'kind.support_settled': '求援结束',
