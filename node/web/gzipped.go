@@ -114,11 +114,7 @@ func (f *staticFiles) serve(w http.ResponseWriter, r *http.Request, name string,
 	h := w.Header()
 	tag := ""
 	if strings.HasPrefix(name, "assets/") {
-		h.Set("Cache-Control", "public, max-age=31536000, immutable")
-		// They are for this station's pages alone. A page fetches a script ahead without Origin and imports it with one:
-		// if the answer varied by that, the browser would download it twice.
-		h.Del("Vary")
-		h.Del("Access-Control-Allow-Origin")
+		markAsset(h, name)
 	} else {
 		sum := sha256.Sum256(body)
 		tag = hex.EncodeToString(sum[:12])
@@ -139,6 +135,19 @@ func (f *staticFiles) serve(w http.ResponseWriter, r *http.Request, name string,
 		h.Set("ETag", `"`+tag+`"`)
 	}
 	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
+}
+
+// markAsset sets the headers of a file whose name contains a hash of its content.
+func markAsset(h http.Header, name string) {
+	h.Set("Cache-Control", "public, max-age=31536000, immutable")
+	// It is for this station's pages alone. A page fetches a script ahead without Origin and imports it with one:
+	// if the answer varied by that, the browser would download it twice.
+	h.Del("Vary")
+	h.Del("Access-Control-Allow-Origin")
+	// Browsers heed the policy of the page that loads these, and with its list of stations it outweighs a small file.
+	if kind := path.Ext(name); kind == ".js" || kind == ".css" {
+		h.Del("Content-Security-Policy")
+	}
 }
 
 // serveJSON compresses the answer of a handler. It is for large answers that seldom change, since they are cached, and

@@ -102,6 +102,10 @@ func TestTheSmallestAcceptedFormIsServed(t *testing.T) {
 		t.Errorf("a script varies by %v: one that was fetched ahead would be downloaded again", vary)
 	}
 
+	if policy := get("/sw.js", "").Header().Get("Content-Security-Policy"); policy == "" {
+		t.Error("the service worker has no policy, and heeds no page's")
+	}
+
 	twin := get("/sw.js", "br")
 	if twin.Body.String() != "twin" || !strings.Contains(twin.Header().Get("Content-Type"), "javascript") {
 		t.Errorf("for Brotli: %.20q %v", twin.Body, twin.Header())

@@ -1,7 +1,5 @@
 // Left alone, the bundler makes a file for each set of pages that share code: fifty for one page, six at a time on a slow line.
-
-/** The pages whose first view comes in a few files. The others load some code that they do not need. */
-const light = ['report', 'patrol', 'kiosk'];
+// Here the first views of the two pages for phones come in a few files, and other pages load some code that they do not need.
 
 /** A module and all that it imports, with or without what it loads later. */
 function reachedFrom(entry, graph, withLater) {
@@ -13,15 +11,24 @@ function reachedFrom(entry, graph, withLater) {
   return found;
 }
 
-/** The bundler's group that names a module's chunk after the light pages that begin with it. entries: HTML files by name. */
+/** A module's chunk, or null to leave it to the bundler. Each page has the modules of its first view, and all its modules. */
+function chunkOf(id, pages) {
+  const { report, patrol, kiosk } = pages;
+  // What one page alone uses stays in that page's own file.
+  const users = Object.values(pages).filter(({ all }) => all.has(id));
+  if (users.length < 2) return null;
+  if (report.first.has(id)) return users.every((page) => page === report || page === kiosk) ? 'resident' : 'common';
+  if (patrol.first.has(id)) return report.all.has(id) || kiosk.all.has(id) ? 'alarm' : 'responder';
+  return null;
+}
+
+/** The bundler's group for these chunks. entries: the pages' HTML files by name. */
 export function firstViews(entries) {
-  let reached;
+  let pages;
   function name(id, graph) {
-    reached ??= Object.entries(entries).map(([page, file]) => ({ page, first: reachedFrom(file, graph, false), all: reachedFrom(file, graph, true) }));
-    // What one page alone uses stays in that page's own file.
-    if (reached.filter(({ all }) => all.has(id)).length < 2) return null;
-    const pages = light.filter((page) => reached.find((r) => r.page === page).first.has(id));
-    return pages.join('-') || null;
+    const modulesOf = (file) => ({ first: reachedFrom(file, graph, false), all: reachedFrom(file, graph, true) });
+    pages ??= Object.fromEntries(Object.entries(entries).map(([page, file]) => [page, modulesOf(file)]));
+    return chunkOf(id, pages);
   }
   return { name, includeDependenciesRecursively: false };
 }

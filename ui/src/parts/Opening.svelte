@@ -2,22 +2,24 @@
   import type { Component } from 'svelte';
   import { say } from '../words/words.svelte';
 
-  const { View, failed }: { View: Component | undefined; failed: boolean } = $props();
+  const { View, trouble }: { View: Component | undefined; trouble: 'cut' | 'gone' | undefined } = $props();
 </script>
 
 {#if View}
   <View />
 {:else}
   <div class="opening">
-    <p role="status">{say(failed ? 'opening.failed' : 'app.loading')}</p>
-    <!-- A station that was upgraded meanwhile no longer has this version's files. -->
-    {#if failed}<button type="button" onclick={() => window.location.reload()}>{say('opening.again')}</button>{/if}
+    {#if trouble === 'gone'}
+      <p role="status">{say('page.newer')}</p>
+      <button type="button" onclick={() => window.location.reload()}>{say('page.renew')}</button>
+    {:else}
+      <p role="status">{say(trouble ? 'opening.failed' : 'app.loading')}</p>
+    {/if}
   </div>
 {/if}
 
 <style>
   .opening {
-    box-sizing: border-box;
     height: 100%;
     padding: 16px;
     overflow: auto;

@@ -8,7 +8,7 @@
   import type { Page } from '../lib/browser/pages.gen';
   import { syncTones } from '../lib/desk/tones.svelte';
   import { dispatchRoles, has } from '../lib/session/session.svelte';
-  import { findTones } from '../lib/talk/endrequests';
+  import { findTones } from '../lib/talk/findtones';
   import { isApple } from '../lib/browser/agent';
   import { say } from '../words/words.svelte';
   import ChangePerson from './ChangePerson.svelte';
@@ -18,7 +18,7 @@
   import NotKiosk from './NotKiosk.svelte';
   import SignIn from './SignIn.svelte';
 
-  // The frame of every live page: sign-in first, then the desk.
+  // The frame of every live page but the resident's: sign-in first, then the desk.
   const {
     page,
     preferred = [],
@@ -32,16 +32,13 @@
 
   onMount(() => void pageDesks.begin());
 
-  /** The first view is complete, and has no more use for the line. */
-  const shown = $derived(Boolean(pageDesks.desk?.county.categories.length));
   $effect(() => {
-    if (shown) void loadLater();
+    if (pageDesks.desk?.county.known) void loadLater();
   });
 
   $effect(() => syncTones(pageDesks.sound, pageDesks.desks, pageDesks.desks.flatMap(findTones)));
 
-  /** Whether alarms sound here. They never do on a resident's phone, where a tone could betray a silent report. */
-  const sounds = $derived(page !== 'report' && pageDesks.desk !== undefined);
+  const sounds = $derived(pageDesks.desk !== undefined);
   const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories)));
   $effect(() => {
     if (onDuty) return awake.hold(isApple());

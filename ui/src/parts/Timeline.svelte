@@ -3,7 +3,8 @@
   import { categoriesOf } from '../lib/incident/corrections';
   import type { County } from '../lib/county/county.svelte';
   import { clock, timeOf } from '../lib/time/clock.svelte';
-  import { cellName, lineDetail, lineWords } from '../words/phrases';
+  import { cellName } from '../words/phrases';
+  import { lineDetail, lineWords } from '../words/timeline';
   import { askedSoFar } from '../lib/incident/village';
   import { sinceWords } from '../words/lastseen';
   import { turnWords } from '../words/village';

@@ -1,20 +1,21 @@
 // Views that a page's first view does without. They are fetched right after it, so they are there before a link is cut.
 import type { Component } from 'svelte';
-import { fetchAhead } from '../lib/browser/ahead';
+import { fetchAhead, Missing } from '../lib/browser/ahead';
 import { wait } from '../lib/time/backoff';
 import Opening from './Opening.svelte';
 
 const imports: (() => Promise<void>)[] = [];
-let failures = $state(0);
+/** cut: the station does not answer. gone: it no longer has this version's files, since it was upgraded meanwhile. */
+let trouble = $state<'cut' | 'gone'>();
 let fetched: Promise<void> | undefined;
 
 async function fetchUntilThere(): Promise<void> {
   for (;;) {
     try {
       return await fetchAhead('later');
-    } catch {
-      failures += 1;
-      await new Promise((again) => setTimeout(again, wait(Math.min(failures, 3), Math.random())));
+    } catch (e) {
+      trouble = e instanceof Missing ? 'gone' : 'cut';
+      await new Promise((again) => setTimeout(again, wait(3, Math.random())));
     }
   }
 }
@@ -23,7 +24,7 @@ async function fetchUntilThere(): Promise<void> {
 export async function loadLater(): Promise<void> {
   await (fetched ??= fetchUntilThere());
   // A view may declare further ones as it loads.
-  while (imports.length) await Promise.all(imports.splice(0).map((load) => load().catch(() => (failures += 1))));
+  while (imports.length) await Promise.all(imports.splice(0).map((load) => load().catch(() => (trouble = 'gone'))));
 }
 
 /**
@@ -44,8 +45,8 @@ export function later<Props extends Record<string, any>, Bindings extends keyof 
         const view = loaded;
         return view && ((at: typeof anchor) => view(at, props));
       },
-      get failed() {
-        return failures > 0;
+      get trouble() {
+        return trouble;
       },
     });
   };

@@ -50,6 +50,8 @@ import { daily } from './en/daily';
 import { departments } from './en/departments';
 import { dispatch } from './en/dispatch';
 
+export { problemsInEnglish } from './en/problems';
+
 export const en: Record<keyof typeof zh, string> = {
   ...month,
   ...enChanges,

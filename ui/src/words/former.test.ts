@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Category, Line, Shown } from '../lib/api/api';
 import { learnFormer, questionAsAnswered } from './former.svelte';
-import { answerWords, categoryWords, cellName, codedWords, codeWords, lineDetail, placeWords, stationName } from './phrases';
+import { answerWords, categoryWords, cellName, codedWords, codeWords, placeWords, stationName } from './phrases';
+import { lineDetail } from './timeline';
 
 test('a category and a grid that are gone keep their names', () => {
   const named = (id: string, name: string) => ({ id, name: { zh: name, en: name } });

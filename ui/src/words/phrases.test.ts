@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Line } from '../lib/api/api';
-import { lineDetail, whyWords } from './phrases';
+import { whyWords } from './phrases';
+import { lineDetail } from './timeline';
 import { chosen } from './words.svelte';
 
 // Codes as node and alerts return them. A dispatcher in Yongqing reads no English.

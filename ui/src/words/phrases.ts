@@ -1,14 +1,12 @@
-import type { Category, Cell, Coded, Line, Place, Point, ProblemBody, Question, StationInfo, Text } from '../lib/api/api';
+import type { Category, Cell, Place, Point, ProblemBody, Question, StationInfo, Text } from '../lib/api/api';
 import { bearing, compassOf, distance, nearest, pointOf } from '../lib/geo/geo';
 import { shortNumber } from '../lib/incident/number';
-import { dayOf, daysBetween, hourOf, weekdayOf } from '../lib/time/times';
-import { letterFacts } from './conversation';
-import { problemsInEnglish } from './en/problems';
-import { formerWords, stepAsDone, wordedAt } from './former.svelte';
-import { roleName, roleWords } from './roles.svelte';
+import { daysBetween, hourOf, weekdayOf } from '../lib/time/times';
+import { formerWords, stepAsDone } from './former.svelte';
+import { roleWords } from './roles.svelte';
 import { isMissing } from './texts';
 import { levelReason } from './village';
-import { chosen, isKey, say, sayName, unnamed } from './words.svelte';
+import { chosen, isKey, problemInEnglish, say, sayName, unnamed } from './words.svelte';
 import type { Way } from '../lib/incident/way';
 
 /** A ring of at least this radius means everybody (alerts.CountyRing), in metres. */
@@ -139,148 +137,6 @@ export function doneWords(c: Category | undefined, s: { step: string; result?: s
 /** An answer: the label of a choice, or what was typed. */
 export const answerWords = (q: Question | undefined, answer: string): string => (q && !q.choices?.length ? answer : codedWords(q?.choices, answer));
 
-const text = (v: unknown): string => (typeof v === 'string' ? v : '');
-
-const replyStep = (step: unknown): 'accepted' | 'answered' | 'returned' => (step === 'accepted' || step === 'answered' ? step : 'returned');
-
-const count = (v: unknown): number => (Array.isArray(v) ? v.length : 0);
-
-/** What an event means by which an alarm is led; undefined for all others. */
-function teamWords({ kind, body = {} }: Line, personName: (id: string) => string): string | undefined {
-  switch (kind) {
-    case 'led':
-      return body['person'] ? say('kind.led.person', { person: personName(text(body['person'])) }) : say('kind.led.nobody');
-    case 'meeting_set':
-      return say(body['place'] ? 'kind.meeting_set' : 'kind.meeting_set.none');
-    case 'sectors_drawn': {
-      const [added, dropped] = [count(body['outlines']), count(body['drop'])];
-      return say(`kind.sectors_drawn.${!added ? 'dropped' : dropped ? 'again' : 'added'}`, { n: added || dropped });
-    }
-    case 'sector_marked': {
-      const key = `kind.sector_marked.${text(body['step'])}`;
-      return say(isKey(key) ? key : 'kind.sector_marked');
-    }
-    case 'struck_out':
-      return say(body['undo'] ? 'kind.struck_out.undo' : 'kind.struck_out');
-    case 'announced':
-    case 'reported_back':
-    case 'way_given':
-    case 'last_seen':
-      return say(`kind.${kind}`);
-  }
-  return undefined;
-}
-
-/** What an event of the timeline means. */
-export function lineWords(line: Line, personName: (id: string) => string, cellName: (id: string) => string, skills: readonly Coded[] = []): string {
-  const body = line.body ?? {};
-  switch (line.kind) {
-    case 'emergency_called':
-      return say('kind.emergency_called', { service: text(body['service']) });
-    case 'registered':
-      return body['void'] ? say('kind.void') : say('kind.registered');
-    case 'wave':
-      if (Array.isArray(body['to']) && body['to'].length) return say('kind.wave.named', { who: body['to'].map((p) => personName(text(p))).join(' ') });
-      if (Array.isArray(body['skills']) && body['skills'].length) return say('kind.wave.skills', { skills: body['skills'].map((s) => codedWords(skills, text(s))).join(' '), ring: ringWords(Number(body['ring'] ?? 0)) });
-      if (body['repeat']) return say('kind.wave.repeat', { ring: ringWords(Number(body['ring'] ?? 0)) });
-      return say(body['continues'] ? 'kind.wave.continues' : 'kind.wave', {
-        n: Number(body['wave'] ?? 0),
-        ring: ringWords(Number(body['ring'] ?? 0)),
-      });
-    case 'clue':
-      return say(body['seen'] ? 'kind.clue.seen' : 'kind.clue.unseen');
-    case 'assigned':
-      return say('kind.assigned', { person: personName(text(body['person'])) });
-    case 'transferred':
-      return say(line.by ? 'kind.transferred' : 'kind.transferred.directory', { cell: cellName(text(body['to'])) });
-    case 'level_changed':
-      return say('kind.level_changed', { level: sayName('level', text(body['level'])) });
-    case 'street_found':
-      return say('kind.street_found', { street: text(body['name']) });
-    case 'escalated':
-      if (Number(body['coming']) >= Number(body['wanted'])) return say(body['level'] ? 'kind.escalated.police.level' : 'kind.escalated.police', { level: sayName('level', text(body['level'])) });
-      return say(body['level'] ? 'kind.escalated.level' : 'kind.escalated', {
-        wanted: Number(body['wanted'] ?? 0),
-        coming: Number(body['coming'] ?? 0),
-        level: sayName('level', text(body['level'])),
-      });
-    case 'feedback':
-      return say(body['done'] ? 'kind.feedback.done' : 'kind.feedback');
-    case 'referred':
-      return say(line.by ? 'kind.referred' : 'kind.referred.rules', { department: roleName(text(body['department'])) });
-    case 'replied':
-      return say(`kind.replied.${replyStep(body['step'])}`, { department: roleName(text(body['department'])) });
-    case 'relieved':
-      if (body['department']) return say('kind.relieved.department', { department: roleName(text(body['department'])) });
-      return say(body['question'] ? 'kind.relieved.chosen' : 'kind.relieved', { person: personName(text(body['person'])) });
-    case 'cancel_requested':
-      return say(body['reason'] === 'found' ? 'desk.found.said' : 'kind.cancel_requested');
-    case 'support_requested':
-      return say(line.missed_check_in ? 'checkin.line.missed' : 'kind.support_requested');
-    case 'checked_in':
-      if (body['person'] === 'station:restored') return say('held.line');
-      if (body['person']) return say('checkin.line.stopped', { person: personName(text(body['person'])) });
-      return body['minutes'] ? say('checkin.line.set', { n: Math.ceil(Number(body['minutes'])) }) : say('checkin.line.ended');
-    case 'published':
-      return say(body['withdrawn'] ? 'proposal.line.withdrawn' : body['words'] ? 'proposal.line.released' : 'proposal.line.private');
-    case 'supervised':
-      return say(body['lifted'] ? 'kind.supervised.lifted' : 'kind.supervised');
-    case 'verified':
-      return say(body['passed'] ? 'kind.verified' : 'kind.verified.not');
-    case 'followed_up':
-      return say(body['reached'] ? 'kind.followed_up' : 'kind.followed_up.not');
-    case 'rated':
-      return say('kind.rated', { verdict: sayName('rating', text(body['satisfaction'])) });
-    case 'incident_read':
-      return say('kind.incident_read', { why: sayName('reads.why', text(body['why'])) });
-    case 'accepted':
-    case 'declined':
-    case 'en_route':
-    case 'on_scene':
-    case 'released':
-      return sayName('stepped', line.kind);
-    case 'acknowledged':
-    case 'asked':
-    case 'returned':
-    case 'mediator_asked':
-    case 'travel_chosen':
-    case 'stepped':
-    case 'wished':
-    case 'appointed':
-    case 'affected':
-    case 'judged':
-    case 'reopened':
-    case 'reopen_asked':
-    case 'reopen_declined':
-    case 'archived':
-    case 'merged':
-    case 'unmerged':
-    case 'raised':
-    case 'graded':
-    case 'corrected':
-    case 'receipts':
-    case 'card_updated':
-    case 'note':
-    case 'support_settled':
-    case 'found_reported':
-    case 'end_withdrawn':
-    case 'end_declined':
-    case 'resolved':
-    case 'cancelled':
-    case 'stood_down':
-    case 'handed_over':
-    case 'briefed':
-    case 'taken_on':
-    case 'described':
-    case 'caller_given':
-    case 'messaged':
-    case 'confirmed':
-      return say(`kind.${line.kind}`);
-    default:
-      return teamWords(line, personName) ?? say('kind.other');
-  }
-}
-
 /** A missing requirement, sent by stations as "what: which". */
 export function missingWords(missing: string, c?: Category): string {
   const [what = '', ...rest] = missing.split(': ');
@@ -350,48 +206,13 @@ export function refusalWords({ code = '', zh, detail, title, do: advice }: Probl
   if (zh && detail && !advice) return detail; // it includes the advice
   const verdict = `why.${code}`;
   if (isKey(verdict)) return say(verdict);
-  const english = chosen.language === 'en' ? problemsInEnglish[code] : undefined;
-  return english ?? say('why.other', { said: detail ?? title ?? code });
+  return problemInEnglish(code) ?? say('why.other', { said: detail ?? title ?? code });
 }
 
 /** A party that rates the outcome: the reporter, or one named by a label. */
 export function partyWords(party: string): string {
   if (party.startsWith('reporter:')) return say('similar.party', { n: shortNumber(party.slice('reporter:'.length)) });
   return party === 'reporter' ? say('course.reporter') : party;
-}
-
-/** The reason that stations record for a wave of a search that they call themselves; see alerts/chase.go. */
-const aheadReason = 'ahead of whoever is looked for';
-
-/** The details of a timeline event. */
-export function lineDetail(line: Line, gridName: (id: string) => string, c?: Category, where = (p: Place) => placeWords(p, gridName)): string {
-  const body = line.body ?? {};
-  const parts = [text(body['words']), text(body['note']), text(body['number']), text(body['outside_number'])];
-  if (line.kind === 'resolved') parts.unshift(codeWords(wordedAt(c, line.at), text(body['code'])));
-  const outcome = (line.kind === 'feedback' || line.kind === 'replied') && body['done'] ? codeWords(wordedAt(c, line.at), text(body['done'])) : '';
-  if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
-  if (line.kind === 'messaged') parts.unshift(...letterFacts(body, Date.parse(line.at)));
-  if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
-  if (line.kind === 'cancel_requested' && ['found', 'mistake'].includes(text(body['reason']))) return '';
-  if (line.kind === 'travel_chosen') return sayName('phone.travel', text(body['travel']));
-  if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
-  if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));
-  else if (line.kind === 'wave' && body['reason'] === aheadReason) parts.push(say('chase.ahead.wave'));
-  else if (line.kind === 'wave' && body['reason'] === 'run card') parts.push(say('runcard.wave'));
-  else parts.push(levelReason(text(body['reason'])));
-  if (line.kind === 'clue') {
-    const heading = text(body['heading']);
-    if (heading) parts.push(`${say('patrol.clue.heading')} ${headingWords(heading)}`);
-    parts.push(text(body['towards']), travelWords(text(body['travel'])), text(body['vehicle']));
-    parts.push(where(body['place'] ?? {}));
-  }
-  if (line.kind === 'way_given') parts.push(wayWords({ travel: text(body['travel']), heading: text(body['heading']) }) || say('way.unknown'));
-  if (line.kind === 'last_seen') parts.push(`${dayOf(text(body['at'])).slice(5)} ${hourOf(text(body['at']))}`);
-  if ((line.kind === 'last_seen' || line.kind === 'meeting_set') && body['place']) parts.push(where(body['place']));
-  if (line.kind === 'corrected') parts.unshift(body['category'] ? categoryWords(c, text(body['category'])) : '', body['place'] ? placeWords(body['place'], gridName) : '');
-  const card = body['card'] as { what?: string } | undefined;
-  if (line.kind === 'card_updated') parts.push(text(card?.what));
-  return parts.filter(Boolean).join(' · ');
 }
 
 /** Means of travel, the slowest first, as in the county's table of speeds. */

@@ -9,7 +9,7 @@ export type Filling = Record<string, string | number>;
 
 const storeKey = 'hive.language';
 
-let english: Record<Key, string> | undefined;
+let english: typeof import('./en') | undefined;
 
 /** The screen's language: Chinese, unless somebody has switched on this device. English is fetched when it is chosen. */
 class Chosen {
@@ -25,7 +25,7 @@ class Chosen {
   async toggle(): Promise<void> {
     const next = this.language === 'zh' ? 'en' : 'zh';
     try {
-      if (next === 'en') english ??= await fetchAhead('english').then(async () => (await import('./en')).en);
+      if (next === 'en') english ??= await fetchAhead('english').then(() => import('./en'));
     } catch {
       this.failed = true;
       return;
@@ -45,8 +45,11 @@ export function fill(pattern: string, filling: Filling): string {
 
 /** The text for a key, in the screen's language. */
 export function say(key: Key, filling: Filling = {}): string {
-  return fill((chosen.language === 'en' && english ? english : zh)[key], filling);
+  return fill((chosen.language === 'en' && english ? english.en : zh)[key], filling);
 }
+
+/** What a problem's code means, on a screen in English. */
+export const problemInEnglish = (code: string): string | undefined => (chosen.language === 'en' ? english?.problemsInEnglish[code] : undefined);
 
 export function isKey(key: string): key is Key {
   return key in zh;

@@ -91,6 +91,8 @@ export class County {
   moves = $state.raw<Move[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
   readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, g.name])));
+  /** Whether rules and stations are there: then the page's first view waits for nothing more. */
+  readonly known = $derived(this.categories.length > 0 && this.stations.length > 0);
   readonly people = new People();
   /** Cells that were not merged into another; only these accept transfers. */
   cells = $state<Cell[]>([]);
@@ -125,6 +127,8 @@ export class County {
   #inherited = new Set<string>();
   /** For each request under way, what frames have said of incidents since it began; null: withdrawn. */
   readonly #overtaking = new Set<Map<string, Shown | null>>();
+  /** Whether loadAhead has succeeded. */
+  #ahead: Promise<boolean> | undefined;
   readonly #frames = new Batch<ServerFrame>((frame) => this.apply(frame));
 
   constructor() {
@@ -201,12 +205,18 @@ export class County {
   /** Loads the tables that frames do not carry. Incidents arrive by frames. */
   async load(from: Getter): Promise<void> {
     this.people.use(from);
-    await this.loadTables(from);
+    const ahead = this.#ahead;
+    this.#ahead = undefined;
+    if (!(await ahead)) await this.#loadTables(from);
     await this.loadStations(from);
   }
 
-  /** Loads rules and territory, which need no session. */
-  async loadTables(from: Getter): Promise<void> {
+  /** Begins the next load with rules and territory, which need no session. */
+  loadAhead(from: Getter): void {
+    this.#ahead = this.#loadTables(from).then(() => true, () => false);
+  }
+
+  async #loadTables(from: Getter): Promise<void> {
     const [rules, grids] = await Promise.all([
       from.get<{ categories: Category[]; skills: Coded[]; moves: Move[]; roles?: RoleOfCounty[]; former?: Coded[] }>('/v1/rules'),
       from.get<Grids>('/v1/grids'),

@@ -21,7 +21,7 @@ import { dispatchRoles, has, vouchingRoles, type Session } from '../session/sess
 import { Sound } from '../sound/sound.svelte';
 import { forgetSector } from '../duty/ownsector';
 import { forgetTasks } from '../duty/owntasks';
-import { forgetWalks } from '../duty/walks.svelte';
+import { forgetWalks } from '../duty/storedwalks';
 import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 import { poll } from '../time/poll';
@@ -134,7 +134,7 @@ export class Desk {
     if (this.page === 'patrol') this.own.start();
     this.feed.open();
     // A first visit has no buttons without the rules: they do not wait for the sign-in and the connection.
-    if (this.page === 'report' && !this.county.categories.length) void this.county.loadTables(this.client).catch(() => undefined);
+    if (this.page === 'report' && !this.county.categories.length) this.county.loadAhead(this.client);
     void this.outbox.restore();
     const every = this.page === 'patrol' ? phoneStationsEvery : stationsEvery;
     this.#timers.push(setInterval(() => void this.county.loadStations(this.client).catch(() => undefined), every));

@@ -2,10 +2,11 @@ import type { Point, Shown, WalkedReceipt } from '../api/api';
 import { Problem } from '../api/client';
 import { decode, encode, groundAt, noGround, united, without, type Ground } from '../geo/ground';
 import { isUnderWay } from '../incident/participation';
-import { device, readJSON, writeJSON } from '../browser/storage';
+import { device, readJSON } from '../browser/storage';
 import { Stride } from '../geo/stride';
+import { store, walksKey, type Stored } from './storedwalks';
 
-export const walksKey = 'hive.walks';
+export { walksKey };
 
 /** How often new ground is sent at most, and how often a station is asked whether it still has the rest, in ms. */
 const [sendEvery, confirmEvery] = [15_000, 120_000];
@@ -21,9 +22,6 @@ interface Walk {
   ground: Ground;
 }
 
-/** By person and incident. */
-type Stored = Record<string, Record<string, Omit<Walk, 'ground'> & { ground: string }>>;
-
 /** What a station has of a walk. It is not stored: after a reload everything is sent again. */
 interface Sent {
   ground: Ground;
@@ -37,20 +35,6 @@ export interface Surroundings {
   incident(id: string): Shown | undefined;
   post(path: string, body: unknown): Promise<WalkedReceipt>;
 }
-
-/** Replaces one person's stored walks, and deletes everybody's that are too old. */
-function store(person: string, own: Stored[string]): void {
-  const all: Stored = {};
-  for (const [who, walks] of Object.entries({ ...readJSON<Stored>(device, walksKey, {}), [person]: own })) {
-    const left = Object.entries(walks).filter(([, w]) => w.until > Date.now());
-    if (left.length) all[who] = Object.fromEntries(left);
-  }
-  if (Object.keys(all).length) writeJSON(device, walksKey, all);
-  else device.drop(walksKey);
-}
-
-/** Deletes the ground of somebody who leaves this device. */
-export const forgetWalks = (person = ''): void => store(person, {});
 
 /** Whether a person has accepted an alarm in which somebody is searched for. */
 export const searches = (i: Shown | undefined, person: string): boolean => i?.chase !== undefined && isUnderWay([i], person);

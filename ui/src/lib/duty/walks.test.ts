@@ -4,7 +4,8 @@ import { Problem, Unreachable } from '../api/client';
 import { offset } from '../geo/geo';
 import { areaOf, decode, noGround, united, type Ground } from '../geo/ground';
 import { marksGround } from '../geo/stride';
-import { forgetWalks, Walks, walksKey } from './walks.svelte';
+import { forgetWalks, walksKey } from './storedwalks';
+import { Walks } from './walks.svelte';
 
 const start = { lon: 116.5001, lat: 39.3201 };
 const search = (id: string, more: object = {}): Shown => ({ id, chase: {}, alarm: { open: true }, mine: { step: 'en_route' }, ...more }) as Shown;

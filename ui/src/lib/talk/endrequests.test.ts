@@ -3,7 +3,7 @@ import type { Sound } from '../sound/sound.svelte';
 import { attentionOf } from './channel.svelte';
 import type { Desk } from '../desk/desk.svelte';
 import { syncTones } from '../desk/tones.svelte';
-import { findTones } from './endrequests';
+import { findTones } from './findtones';
 
 it('rings the desk for each find until somebody has looked at it', () => {
   const finds = [{ event: 'first', found: true }];

@@ -1,8 +1,5 @@
 import type { Shown } from '../api/api';
-import type { Desk } from '../desk/desk.svelte';
 import type { Item } from '../outbox/outbox.svelte';
-import type { Tone } from '../sound/sound.svelte';
-import { attentionOf } from './channel.svelte';
 
 // Somebody's word that the person was found, or that an incident can be cancelled; as in alerts/end_request.go.
 
@@ -17,11 +14,6 @@ export const findsOf = (i: Shown): EndRequest[] => waiting(i.end_requests).filte
 
 /** The finds for which a desk rings until somebody looks at them: people are still searching. */
 export const ringingFinds = (i: Shown): EndRequest[] => (i.found_said && i.may?.includes('resolved') ? findsOf(i) : []);
-
-export function findTones(desk: Desk): [string, Tone][] {
-  const finds = desk.page === 'dispatch' ? [...desk.county.incidents.values()].flatMap(ringingFinds) : [];
-  return finds.length ? attentionOf(desk).unread(finds).map((q) => [`found/${q.event}`, 'assigned']) : [];
-}
 
 /** The latest action of a kind on an incident that is still on its way to a station. */
 export const onItsWay = (outbox: Item[], id: string, kind: string): Item | undefined =>

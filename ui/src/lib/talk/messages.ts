@@ -1,6 +1,6 @@
 import { speakerWords } from '../../words/channel';
 import { handlerWords, letterFacts } from '../../words/conversation';
-import { lineDetail } from '../../words/phrases';
+import { lineDetail } from '../../words/timeline';
 import { roleName } from '../../words/roles.svelte';
 import { exactWords } from '../../words/spot';
 import { say } from '../../words/words.svelte';

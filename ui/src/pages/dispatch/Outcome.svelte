@@ -5,7 +5,8 @@
   import { isClosed } from '../../lib/incident/closed';
   import { clock, timeOf } from '../../lib/time/clock.svelte';
   import Written from '../../parts/Written.svelte';
-  import { lineDetail, partyWords } from '../../words/phrases';
+  import { partyWords } from '../../words/phrases';
+  import { lineDetail } from '../../words/timeline';
   import { say, sayName } from '../../words/words.svelte';
 
   // How an incident ended and what the parties said of that. Whoever checks it or calls about it reads this first.

@@ -1,14 +1,19 @@
+<script lang="ts" module>
+  import { later } from '../../parts/later.svelte';
+
+  const Booking = later(() => import('./Booking.svelte'));
+  const BulletinSheet = later(() => import('./BulletinSheet.svelte'));
+  const ErrandForm = later(() => import('./ErrandForm.svelte'));
+  const Notice = later(() => import('./Notice.svelte'));
+  const ProposalForm = later(() => import('./ProposalForm.svelte'));
+</script>
+
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
-  import Booking from './Booking.svelte';
-  import BulletinSheet from './BulletinSheet.svelte';
   import Choices from './Choices.svelte';
-  import ErrandForm from './ErrandForm.svelte';
-  import Notice from './Notice.svelte';
-  import ProposalForm from './ProposalForm.svelte';
   import Report from './Report.svelte';
   import type { Visit } from './visit.svelte';
 

@@ -1,3 +1,10 @@
+<script lang="ts" module>
+  import { later } from '../../parts/later.svelte';
+
+  // The head comes with the first view: it says that a report was not sent, also if the link was cut at once.
+  const ReceiptCard = later(() => import('./ReceiptCard.svelte'));
+</script>
+
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
@@ -10,7 +17,6 @@
   import { deliveryWarning, secondWarning } from './deliverywarning';
   import { ease } from './ease.svelte';
   import { headlineOf } from './headline';
-  import ReceiptCard from './ReceiptCard.svelte';
   import ReceiptHead from './ReceiptHead.svelte';
   import { Reported, type Subject } from './reported.svelte';
   import type { Visit } from './visit.svelte';

@@ -1,3 +1,10 @@
+<script lang="ts" module>
+  import { later } from '../../parts/later.svelte';
+
+  const PhotoInput = later(() => import('../../parts/PhotoInput.svelte'));
+  const VoiceInput = later(() => import('../../parts/VoiceInput.svelte'));
+</script>
+
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { placeHint, villageReads } from '../../lib/county/categories';
@@ -8,10 +15,8 @@
   import { formatVoice } from '../../lib/sound/voice';
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
-  import PhotoInput from '../../parts/PhotoInput.svelte';
   import { newAnswers } from '../../parts/questions';
   import StreetChoice from '../../parts/StreetChoice.svelte';
-  import VoiceInput from '../../parts/VoiceInput.svelte';
   import { plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { insteadOf, type Button } from './doors';

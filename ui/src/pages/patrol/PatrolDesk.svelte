@@ -1,5 +1,13 @@
+<script lang="ts" module>
+  import { later } from '../../parts/later.svelte';
+
+  const BulletinDialog = later(() => import('../../bulletin/BulletinDialog.svelte'));
+  const DeliverForm = later(() => import('./DeliverForm.svelte'));
+  const DeviceSheet = later(() => import('./DeviceSheet.svelte'));
+  const IncidentSheet = later(() => import('./IncidentSheet.svelte'));
+</script>
+
 <script lang="ts">
-  import BulletinDialog from '../../bulletin/BulletinDialog.svelte';
   import type { Shown } from '../../lib/api/api';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import { isClosed } from '../../lib/incident/closed';
@@ -14,12 +22,9 @@
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
   import Covering from './Covering.svelte';
-  import DeliverForm from './DeliverForm.svelte';
-  import DeviceSheet from './DeviceSheet.svelte';
   import EndedBar from './EndedBar.svelte';
   import EndedCard from './EndedCard.svelte';
   import FirstPage from './FirstPage.svelte';
-  import IncidentSheet from './IncidentSheet.svelte';
   import LinkedAlarm from './LinkedAlarm.svelte';
   import NewAlarm from './NewAlarm.svelte';
   import OthersDialog from './OthersDialog.svelte';

@@ -1,8 +1,16 @@
 <script lang="ts">
-  import Screen from '../../parts/Screen.svelte';
+  import { onMount } from 'svelte';
+  import { PageDesks } from '../../lib/desk/pagedesks.svelte';
+  import { loadLater } from '../../parts/later.svelte';
   import ReportDesk from './ReportDesk.svelte';
+
+  // A resident's page does without Screen: nobody signs in, and no tone may betray a silent report.
+  const pageDesks = new PageDesks('report', null);
+
+  onMount(() => void pageDesks.begin());
+  $effect(() => {
+    if (pageDesks.desk?.county.known) void loadLater();
+  });
 </script>
 
-<Screen page="report">
-  {#snippet children(desk)}<ReportDesk {desk} />{/snippet}
-</Screen>
+{#if pageDesks.desk}<ReportDesk desk={pageDesks.desk} />{/if}
