@@ -9,7 +9,7 @@ export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui pictures test changed browser mosquitto rsyslogd check package install fuzz bench sim month scale chaos nat boxes examples chaos-program mutants clean
+.PHONY: help run build ui pictures test changed browser firefox mosquitto rsyslogd check package install fuzz bench sim month scale chaos nat boxes examples chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -38,7 +38,7 @@ IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/sh
 # nopages leaves screens and manual out of the stations, so that a change there does not void go's cached results.
 GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 HIVE_TEST_NEEDS_RSYSLOG=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 40m
 # The longest packages start first.
-test: build browser mosquitto rsyslogd $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
+test: build browser firefox mosquitto rsyslogd $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
 	$(GO_TEST) ./node ./cmd/hive ./cluster/record ./...
 	cd ui && npm run --silent test
 	cd ui && $(IN_MEMORY) npm run --silent e2e
@@ -52,7 +52,7 @@ changed: ui/node_modules/.package-lock.json mosquitto rsyslogd $(GOTESTSUM) ## w
 	[ -z "$$tests" ] || echo "$$tests" | while read -r args; do $(GO_TEST) $$args </dev/null; done; \
 	if echo "$$files" | grep -Eq '^ui/(src/|scripts/|[^/]*\.(json|ts|js)$$)'; then (cd ui && npx --no-install vitest run --changed $(SINCE) --passWithNoTests); fi; \
 	pages="$$(cd ui && node e2e/run.js --list --changed $$files)"; \
-	if [ -n "$$pages" ]; then $(MAKE) --silent build browser; cd ui && $(IN_MEMORY) node e2e/run.js --changed $$files; fi
+	if [ -n "$$pages" ]; then $(MAKE) --silent build browser firefox; cd ui && $(IN_MEMORY) node e2e/run.js --changed $$files; fi
 
 $(GOTESTSUM):
 	GOGC=400 GOBIN=$(CURDIR)/$(@D) go install gotest.tools/gotestsum@$(notdir $(@D))
@@ -63,6 +63,12 @@ browser:
 	@if command -v chromium-headless-shell >/dev/null && command -v certutil >/dev/null && command -v openssl >/dev/null && fc-list 2>/dev/null | grep -qi cjk; then exit 0; fi; \
 	if [ "$$(id -u)" != 0 ]; then echo "the browser tests need Chromium, a Chinese font, certutil and openssl: apt-get install chromium-headless-shell fonts-noto-cjk libnss3-tools openssl" >&2; exit 1; fi; \
 	apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq chromium-headless-shell fontconfig fonts-noto-cjk libnss3-tools openssl >/dev/null
+
+# One browser test runs in Debian's Firefox.
+firefox:
+	@if command -v firefox-esr >/dev/null; then exit 0; fi; \
+	if [ "$$(id -u)" != 0 ]; then echo "a browser test needs: apt-get install firefox-esr" >&2; exit 1; fi; \
+	apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends firefox-esr >/dev/null
 
 # Debian's oathtool stands for an authenticator app in the tests of the second factor.
 .PHONY: oathtool
