@@ -197,7 +197,9 @@ inSmallCounty((seats) => {
 
     await seats.county.kill('hancun-post');
     await red.getByText('民警暂时收不到').waitFor({ timeout: 120_000 });
-    await inBothSizes('cut', [...doors, bar(kiosk).getByText(/^现在连不上派出所/)]);
+    // It takes turns with the alarms, in a bar as high as the taller of the two.
+    await bar(kiosk).getByText(/^现在连不上派出所/).waitFor();
+    await inBothSizes('cut', [...doors, bar(kiosk)]);
     await choose(kiosk, 'emergency');
     await inBothSizes('form', [sheet.getByRole('heading'), button(sheet, /返回/), sheet.locator('label', { hasText: '悄悄报' }), button(sheet, /^改报/), button(sheet, '确认上报')]);
     assert.deepEqual(await violations(kiosk), []);
