@@ -8,14 +8,12 @@
   import PersonChip from './PersonChip.svelte';
 
   // Who is coming, by time of arrival, and how many more are needed. Volunteers are shown by role.
-  const { people, wanted = 0, plain = false, own }: {
+  const { people, wanted = 0, plain = false }: {
     people: (Coming & { person?: string; name?: string; role?: string })[];
     /** How many more are needed. */
     wanted?: number;
     /** In a villager's words. */
     plain?: boolean;
-    /** The one of people who is shown without minutes: the viewer, who has them elsewhere. */
-    own?: object | undefined;
   } = $props();
 
   /** How many are shown; the others are counted. */
@@ -25,7 +23,7 @@
 
 <ul>
   {#each sorted.slice(0, maxShown) as p, n (p.person ?? n)}
-    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} title={plain && p.name && p.role && policeRoles.includes(p.role) ? roleName(p.role) : ''} state={p.step === 'on_scene' || p.searches ? 'there' : 'coming'}>{p === own && !p.leads && !p.searches ? say('phone.comes.own') : arrivalWords(p, clock.now, plain)}</PersonChip></li>
+    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} title={plain && p.name && p.role && policeRoles.includes(p.role) ? roleName(p.role) : ''} state={p.step === 'on_scene' || p.searches ? 'there' : 'coming'}>{arrivalWords(p, clock.now, plain)}</PersonChip></li>
   {/each}
   {#if sorted.length > maxShown}<li class="quiet">+{sorted.length - maxShown}</li>{/if}
   {#if wanted > 0}<li class="quiet">{say('phone.wanted', { n: wanted })}</li>{/if}

@@ -34,7 +34,7 @@ export function lastSeenWords(i: Pick<Shown, 'last_seen' | 'chase'> | undefined,
 export function newestWords(i: Pick<Shown, 'last_seen' | 'chase'> | undefined, county: Gazetteer, now: number): string {
   const chase = i?.chase;
   if (!chase || chase.raise || chase.event === i.last_seen?.event) return '';
-  return say('lastseen.newest', { time: sinceWords(chase.at, now), place: exactWords(chase.from, county) });
+  return say('lastseen.said', { time: sinceWords(chase.at, now), place: exactWords(chase.from, county) });
 }
 
 /** The lines of the ring's label on a map. beyond: its edge is out of view. */

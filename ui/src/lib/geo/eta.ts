@@ -29,10 +29,3 @@ export function byArrival<T extends Coming>(people: T[], now: number): T[] {
   const left = (p: T): number => minutesLeft(p, now) ?? Number.MAX_VALUE;
   return [...people].sort((a, b) => step(a) - step(b) || left(a) - left(b));
 }
-
-/** Which of those on the way is this person, who has set off; undefined if several are shown alike, by role alone. */
-export function ownAmong<T extends Coming & { person?: string; name?: string }>(people: T[], me: { id: string; name: string } | undefined): T | undefined {
-  const going = people.filter((p) => p.step === 'en_route');
-  const unnamed = going.filter((p) => !p.name);
-  return going.find((p) => (p.person ? p.person === me?.id : p.name === me?.name)) ?? (unnamed.length === 1 ? unnamed[0] : undefined);
-}

@@ -57,11 +57,11 @@
       </button>
     {:else if over || (task.leads && task.searching)}<div class="foot"><TimerLink {task} /></div>
     {:else}<div class="head">{@render title()}{#if !wide}<TimerLink {task} offers />{/if}</div>{/if}
-    <div class="map">
-      {#key folded}
+    {#key folded}
+      <div class="map" hidden={folded && task.tabbed}>
         <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={caller ?? searcher.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
-      {/key}
-    </div>
+      </div>
+    {/key}
   </div>
   {#if !over && !folded && !map.task}
     {#if map.sectors.length && task.leads}<div class="foot"><SectorFoot {desk} incident={i} {map} /></div>

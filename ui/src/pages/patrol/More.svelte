@@ -19,6 +19,7 @@
   const { desk, incident: i, category, map, over, next } = $derived(task);
   const under = $derived(!over && isComing(task.step));
   const works = $derived(task.works && !isClosed(i));
+  const reports = $derived(task.works ? works : Boolean(i.timeline ?? i.mine?.assigned));
   const closes = $derived(works && settles(desk, i));
   const unread = $derived(task.talksOnScreen ? 0 : unreadMessages(desk, i));
   const travels = $derived(Boolean(task.caller ?? (!over && !task.paperwork && pointOf(task.searcher.goal ?? i.place))));
@@ -26,11 +27,10 @@
   const sheets = $derived<[offered: unknown, sheet: Sheet, name: Key][]>([
     [under && i.chase, 'unseen', 'phone.clue.unseen'],
     [!over && maySayFound(task), 'found', 'kiosk.found'],
-    [works && stepsFor(withUnsent(desk, i), category, desk.session.person?.roles).length, 'step', 'patrol.did'],
+    [reports && stepsFor(withUnsent(desk, i), category, desk.session.person?.roles).length, 'step', 'patrol.did'],
     [closes, 'outcome', hasAgreement(i, category) ? 'sheet.outcome.other' : 'village.done'],
-    [works && !closes, 'word', 'patrol.word'],
+    [reports && !closes, 'word', 'patrol.word'],
     [works, 'hazard', 'found.raise'],
-    [!task.works && (i.timeline ?? i.mine?.assigned), 'feedback', 'course.feedback'],
     [task.refers, 'refer', 'refer.button'],
     [task.referred && !task.forDepartment, 'department', 'refer.title'],
     [!over && hasLead(i), 'lead', 'team.title'],

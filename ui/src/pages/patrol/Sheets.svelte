@@ -23,7 +23,6 @@
   import Cannot from './Cannot.svelte';
   import Colleagues from './Colleagues.svelte';
   import DepartmentWork from './DepartmentWork.svelte';
-  import FieldForm from './FieldForm.svelte';
   import HazardForm from './HazardForm.svelte';
   import MarkGround from './MarkGround.svelte';
   import OutcomeForm from './OutcomeForm.svelte';
@@ -40,7 +39,7 @@
   const titles: Record<Exclude<Sheet, 'seen' | 'unseen' | 'outcome' | 'cannot'>, Key> = {
     details: 'sheet.details', messages: 'sheet.messages', people: 'sheet.people', lead: 'team.title', way: 'sheet.way', timer: 'checkin.title',
     ground: 'covered.label', timeline: 'dispatch.timeline', found: 'ending.ask.found', decline: 'patrol.decline.why', stop: 'team.stop',
-    feedback: 'course.feedback', step: 'patrol.did', word: 'patrol.word', hazard: 'found.raise', refer: 'refer.button', department: 'refer.title',
+    step: 'patrol.did', word: 'patrol.word', hazard: 'found.raise', refer: 'refer.button', department: 'refer.title',
   };
 
   const { desk, incident: i, sheet, searcher, close } = $derived(task);
@@ -102,11 +101,10 @@
             {#if searcher.held}<button type="button" class="big" onclick={giveBack}>{say('team.stop.give_back')}</button>{/if}
             <button type="button" class="big" onclick={() => task.go('released')}>{say(task.leads ? 'team.leave' : 'team.stop.leave')}</button>
           </StepBar>
-        {:else if sheet === 'feedback'}<FieldForm {desk} incident={i} done={close} />
         {:else if sheet === 'hazard'}<HazardForm {desk} incident={i} done={close} />
         {:else if sheet === 'refer'}<ReferForm {desk} incident={i} done={close} />
         {:else if sheet === 'department'}{#if task.referred}<DepartmentWork {task} own={task.referred} />{/if}
-        {:else}<WorkForm {desk} incident={i} stepping={sheet === 'step'} done={close} />{/if}
+        {:else}<WorkForm {desk} incident={i} stepping={sheet === 'step'} ends={task.works} done={close} />{/if}
       </div>
     </Dialog>
   {/key}

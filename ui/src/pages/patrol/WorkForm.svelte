@@ -2,17 +2,28 @@
   import type { Action, Evidence, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox/outbox.svelte';
   import { stepsFor, wayTo } from '../../lib/incident/outcomes';
   import { isDone } from '../../lib/incident/requiredsteps';
+  import { formatVoice } from '../../lib/sound/voice';
   import { fromInput } from '../../lib/time/times';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
+  import VoiceInput from '../../parts/VoiceInput.svelte';
   import { chosen, say } from '../../words/words.svelte';
   import { withUnsent } from './closing.svelte';
 
-  // Reports work: a step of the category with its result, or a note.
-  const { desk, incident: i, stepping, wanted = '', done }: { desk: Desk; incident: Shown; stepping: boolean; /** the step to open on; empty: the next */ wanted?: string; done: () => void } = $props();
+  // Reports work: a step of the category with its result, or a note, with a photo or said instead of written.
+  const { desk, incident: i, stepping, wanted = '', ends = false, done }: {
+    desk: Desk;
+    incident: Shown;
+    stepping: boolean;
+    /** The step to open on; empty: the next. */
+    wanted?: string;
+    /** The note may name an outcome. */
+    ends?: boolean;
+    done: () => void;
+  } = $props();
 
   const category = $derived(desk.county.category(i.category));
   const known = $derived(withUnsent(desk, i));
@@ -26,18 +37,20 @@
   // svelte-ignore state_referenced_locally
   if (wanted && v.step !== wanted) [v.step, v.result] = [wanted, ''];
   let photo = $state<Blob>();
+  let voice = $state<Blob>();
 
   const step = $derived(steps.find((s) => s.id === v.step));
   const lacksPhoto = $derived(stepping && Boolean(step?.evidence?.includes('photo')) && !photo);
-  const needsWords = $derived(!stepping || Boolean(step?.evidence?.some((k) => k !== 'photo')));
+  const needsWords = $derived(stepping ? Boolean(step?.evidence?.some((k) => k !== 'photo' && !(k === 'voice' && voice))) : !voice);
 
-  /** The evidence: the photo, and the text as each kind that the step requires, or the category once it is settled. */
+  /** The evidence: the photo, the recording, and the text as each kind that the step requires, or the category once it is settled. */
   function evidence(text: string): { evidence?: Evidence[] } {
     const required = stepping ? (step?.evidence ?? []).filter((k) => k !== 'words') : v.code ? (category?.evidence ?? []) : [];
-    const kinds = required.filter((k) => k !== 'photo');
+    const kinds = [...required.filter((k) => k !== 'photo' && k !== 'voice'), ...(stepping || ends ? [] : ['words' as const])];
     const list: Evidence[] = [
       ...(text ? kinds.map((kind) => ({ kind, words: text })) : []),
       ...(photo ? [{ kind: 'photo' as const, sha256: photoPlaceholder }] : []),
+      ...(voice ? [{ kind: 'voice' as const, sha256: voicePlaceholder }] : []),
     ];
     return list.length ? { evidence: list } : {};
   }
@@ -55,7 +68,7 @@
           ...evidence(text),
         }
       : { kind: 'feedback', words: text, ...(v.code ? { done: v.code } : {}), ...evidence(text) };
-    draft.sent(desk.do(i.id, action, photo));
+    draft.sent(desk.do(i.id, action, photo, voice));
     done();
   }
 </script>
@@ -77,7 +90,7 @@
       </fieldset>
     {/if}
     {#if step?.dated}<label>{say('course.due')} <input type="datetime-local" bind:value={v.when} required /></label>{/if}
-  {:else}
+  {:else if ends}
     <label>
       {say('course.done')}
       <select bind:value={v.code}>
@@ -92,5 +105,6 @@
   </label>
   {#if lacksPhoto}<p class="quiet">{say('course.photo')}</p>{/if}
   <PhotoInput bind:photo />
+  {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
   <button type="submit" class="act" disabled={lacksPhoto}>{say('patrol.save')}</button>
 </form>

@@ -17,7 +17,7 @@ import { isPaperwork } from './small';
 export type Sheet =
   | 'details' | 'messages' | 'people' | 'lead' | 'way' | 'timer' | 'ground' | 'timeline'
   | 'seen' | 'unseen' | 'found' | 'decline' | 'stop'
-  | 'feedback' | 'step' | 'word' | 'outcome' | 'hazard' | 'cannot' | 'refer' | 'department';
+  | 'step' | 'word' | 'outcome' | 'hazard' | 'cannot' | 'refer' | 'department';
 
 /** The steps of a response, in their order. */
 export const steps = ['accepted', 'en_route', 'on_scene', 'released'] as const;

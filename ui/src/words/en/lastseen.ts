@@ -26,7 +26,6 @@ export const enLastSeen: Record<keyof typeof zhLastSeen, string> = {
   'lastseen.save': 'Start the ring here',
   'lastseen.said': 'Last seen {time} {place}',
   'lastseen.before': 'Seen earlier {time} {place}',
-  'lastseen.newest': 'Latest sighting {time} {place}',
   'spot.from': '{distance} {bearing} of {what}',
   'spot.on_map': '{village} (see the map)',
   'lastseen.from': '{seen}; assumed travel: {travel}',

@@ -25,7 +25,6 @@ export const zhLastSeen = {
   'lastseen.save': '从这里算起',
   'lastseen.said': '最后看到 {time} {place}',
   'lastseen.before': '此前看到 {time} {place}',
-  'lastseen.newest': '最后看到 {time} {place}',
   'spot.from': '{what}往{bearing} {distance}',
   'spot.on_map': '{village}（位置见地图）',
   'lastseen.from': '{seen}，按{travel}算',
