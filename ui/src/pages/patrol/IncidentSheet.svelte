@@ -40,7 +40,9 @@
     if (task.over) return '';
     if (task.leads) return say('sheet.leading');
     if (task.matter) return isCommitted(task.part) ? say('sheet.yours') : '';
-    return i.coming ? say(i.chase ? 'sheet.searching' : 'sheet.going', { n: i.coming }) : '';
+    const searching = i.chase && i.responders?.filter((r) => r.searches || r.step === 'on_scene').length;
+    if (searching) return say('sheet.searching', { n: searching });
+    return i.coming ? say('sheet.going', { n: i.coming }) : '';
   });
 
   $effect(() => {

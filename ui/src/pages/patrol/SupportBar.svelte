@@ -28,19 +28,19 @@
   {@const at = callerAt(desk.county, s)}
   <!-- Somebody who cannot answer the call must still get his orders. -->
   <Bar kind="urgent" rank={mayGo ? 'support' : 'news'} label={title}>
-    <strong>{title}</strong>
-    <p>{[at && desk.own.exact && whereParts(desk, at, '').pop(), say('support.nobody')].filter(Boolean).join(' · ')}</p>
+    <span><strong>{title}</strong></span>
+    <p class="whole">{[at && desk.own.exact && whereParts(desk, at, '').pop(), say('support.nobody')].filter(Boolean).join(' · ')}</p>
     {#if mayGo}<button type="button" class:act={leadsSearch(desk, i)} onclick={() => go(s.event)}>{say('patrol.support.going')}</button>{/if}
   </Bar>
 {/each}
 
 <style>
   strong {
-    flex-basis: 100%;
     color: var(--g1);
-    font-size: 1.12em;
   }
-  p {
-    flex: 1 1 4em;
+  @media (min-width: 340px) {
+    strong {
+      font-size: 1.2em;
+    }
   }
 </style>

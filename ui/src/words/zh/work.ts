@@ -3,7 +3,7 @@ export const zhWork = {
   'sheet.leading': '您带队',
   'sheet.yours': '您在办',
   'sheet.searching': '{n} 人在找',
-  'sheet.going': '{n} 人去',
+  'sheet.going': '{n} 人答应去',
   'sheet.map': '地图',
   'sheet.map.open': '看地图',
   'sheet.messages': '消息',
