@@ -98,7 +98,7 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await li.keyboard.press('Enter');
   await wang.getByText('着火了').first().waitFor();
   await tab(li, '经过');
-  await detail(li).getByRole('listitem').filter({ hasText: '派警 王强' }).first().waitFor();
+  await detail(li).getByRole('listitem').filter({ hasText: '派 王强' }).first().waitFor();
 
   // Nobody with an online device is left, so the shortcut sends nobody; two people are sent when chosen explicitly.
   await detail(li).getByText('没有空闲又叫得到的人').waitFor();
@@ -107,7 +107,7 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await li.keyboard.press('Enter');
   for (const name of ['孙磊', '陈亮']) await whom.getByRole('checkbox', { name }).check();
   await whom.getByRole('button', { name: /^派 (孙磊、陈亮|陈亮、孙磊)$/ }).click();
-  for (const name of ['孙磊', '陈亮']) await detail(li).getByRole('listitem').filter({ hasText: `派警 ${name}` }).first().waitFor();
+  for (const name of ['孙磊', '陈亮']) await detail(li).getByRole('listitem').filter({ hasText: `派 ${name}` }).first().waitFor();
   assert.equal(await detail(li).getByRole('listitem').filter({ hasText: /^派警/ }).count(), 0);
 
   // One touch calls again all who have not answered.

@@ -95,6 +95,9 @@
     padding: 7px 0;
     overflow-wrap: anywhere;
   }
+  .what + span::before {
+    content: '· ';
+  }
   .lost {
     color: var(--quiet);
   }
