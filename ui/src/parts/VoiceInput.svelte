@@ -7,11 +7,12 @@
 
   // Records one voice message: hold the button while speaking, or press it to start and again to stop. Without a microphone of its
   // own, as on plain HTTP, the page lets the phone's recorder make a file.
-  let { voice = $bindable(), small = false, label = 'voice.say', longest = maxVoice }: {
+  let { voice = $bindable(), small = false, hold = false, longest = maxVoice }: {
     voice: Blob | undefined;
     /** A button without words while nothing is recorded, for a line of them. */
     small?: boolean;
-    label?: Key;
+    /** The button says to hold it, for people who have never recorded anything. */
+    hold?: boolean;
     /** The recording stops after so many seconds. */
     longest?: number;
   } = $props();
@@ -135,7 +136,7 @@
       {#if doing === 'recording'}
         {say('voice.stop')} <span class="figures">{say('voice.seconds', { n: seconds })}</span>
       {:else if !bare}
-        {say(doing === 'reading' ? 'voice.reading' : doing === 'asking' ? 'voice.asking' : label)}
+        {say(doing === 'reading' ? 'voice.reading' : doing === 'asking' ? 'voice.asking' : hold ? 'receipt.speak' : 'voice.say')}
       {/if}
     </button>
   {/if}

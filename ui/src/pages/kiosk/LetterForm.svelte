@@ -44,7 +44,7 @@
     {#if exposed}<small id="{id}-kiosk" class="exposed">{say('talk.readers.kiosk')}</small>{/if}
     <input bind:value={draft.value.words} autocomplete="off" aria-label={label} aria-describedby={exposed ? `${id}-kiosk ${id}` : id} placeholder={label} /><LengthLimit text={draft.value.words} most={500} />
     <PhotoInput bind:photo small />
-    <VoiceInput bind:voice label="receipt.speak" />
+    <VoiceInput bind:voice hold />
     {#if begun}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}
     <small {id} class="quiet">{say(exposed ? 'talk.readers.too' : 'talk.readers')}</small>
   </form>
@@ -69,6 +69,10 @@
     width: 0;
     min-width: 0;
     overflow-wrap: anywhere;
+  }
+  form :global(button) {
+    padding-right: 10px;
+    padding-left: 10px;
   }
   small {
     flex-basis: 100%;

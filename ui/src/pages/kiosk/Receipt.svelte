@@ -46,8 +46,8 @@
     if (lost) return say('link.lost', { time: timeOf(desk.feed.lastMessageAt || desk.feed.downSince, clock.now) });
     const atPost = isTrusted(desk.county.stationOf(desk.session.station)?.kind);
     const second = r.swapped ? '' : secondWarning(secondCall && visit.itemOf(secondCall), r.second, r.first, Date.now());
-    // The headline of an alarm has said that the police are out of reach; that of a small matter has not.
-    const cut = !r.alarm && !r.closed && desk.county.policeCutOff ? say('link.no_police') : '';
+    // A headline of trouble has said so already.
+    const cut = headline.tone !== 'trouble' && !r.closed && desk.county.policeCutOff ? say('link.no_police') : '';
     return second || deliveryWarning(item, Date.now(), { atPost, over: r.closed }) || cut;
   });
   const dropped = $derived(droppedWords(item, desk.outbox.items));

@@ -118,7 +118,7 @@
     {:else if view}
       <button type="button" class="plain" onclick={() => open([])}>{say('app.back')}</button>
     {/if}
-    {#if speaks}<VoiceInput bind:voice={() => undefined, speak} label="receipt.speak" />{/if}
+    {#if speaks}<VoiceInput bind:voice={() => undefined, speak} hold />{/if}
     {#if atTop && (errandsOf(r).length || forget)}<button type="button" class="plain others" onclick={() => open(['more'])}>{say('receipt.more')}</button>{/if}
   </div>
 </div>

@@ -1,7 +1,6 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { clock } from '../../lib/time/clock.svelte';
-  import LinkMark from '../../parts/LinkMark.svelte';
   import { say } from '../../words/words.svelte';
   import { isNeverRung } from './phone';
   import { isOffline } from './sharing';
@@ -23,7 +22,6 @@
     </button>
   </h1>
   <p class="quiet">{count ? say('phone.count', { n: count }) : ''}</p>
-  <LinkMark {desk} />
   {#if !isNeverRung(desk)}
     <button type="button" role="switch" aria-checked={desk.own.duty} class="duty {state}" onclick={() => desk.setDuty(!desk.own.duty)}>
       {#if state === 'on'}<svg viewBox="0 0 24 24" aria-hidden="true"><path d="m5 12 5 5 9-10" /></svg>{/if}

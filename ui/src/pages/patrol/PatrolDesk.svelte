@@ -18,6 +18,7 @@
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
   import { storedTasks } from '../../lib/duty/owntasks';
+  import LinkMark from '../../parts/LinkMark.svelte';
   import OneBar from '../../parts/OneBar.svelte';
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
@@ -144,6 +145,7 @@
 
 <NewAlarm {all} />
 <div class="patrol" inert={Boolean(alarm)}>
+  <LinkMark {desk} />
   <OneBar into={slot}>
     <PhoneBars {desk} {pageDesks} incidents={open} opened={chosen?.id} {show} />
     <LinkedAlarm {pageDesks} open={openLinked} />

@@ -102,7 +102,7 @@ export const enKiosk = {
   'kiosk.false': 'It was a mistake',
   'kiosk.false.done': 'A dispatcher is told and confirms it. Nothing is deleted.',
   'kiosk.done': 'Done',
-  'kiosk.done.home': 'to the first page',
+  'kiosk.done.home': 'First page',
   'kiosk.agreed': 'will come, not set off yet',
   'kiosk.attended': 'Somebody has been there',
   'kiosk.attended.more': 'If you still need help, call',

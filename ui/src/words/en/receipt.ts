@@ -5,7 +5,7 @@ export const enReceipt: Record<keyof typeof zhReceipt, string> = {
   'receipt.cut.more': 'It is sent when the link is back',
   'receipt.cut.village': 'Only the village can be called',
   'receipt.sent': 'Sent',
-  'receipt.waiting': 'Sent, no police answer yet',
+  'receipt.waiting': 'Sent, no police yet',
   'receipt.waited': 'Waiting for {age}, still calling',
   'receipt.taken': 'The police have it',
   'receipt.police.none': 'No officer has set off yet',
