@@ -226,6 +226,7 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   await dispatch.getByRole('button', { name: /高原.*推送答应去/ }).click();
   await dispatch.getByRole('link', { name: '拨打 13800000003' }).waitFor();
   await look(dispatch, 'desk');
+  await dispatch.getByRole('button', { name: /^签收/ }).click(); // until then it would stand above everything
 });
 
 test('a call for support in a small matter rings at the desk, and comes first in its queue', async () => {
