@@ -40,7 +40,7 @@ export function standingOfTask(task: Pick<DueView, 'task' | 'at' | 'until'>, now
   return { group, words: say('phone.due.left', { time: lengthWords(left) }), presses: !days };
 }
 
-export const isAlarm = (i: Shown, category: Category | undefined): boolean => i.alarm.open || (Boolean(category?.alarm) && !referredToMe(i));
+const isAlarm = (i: Shown, category: Category | undefined): boolean => i.alarm.open || (Boolean(category?.alarm) && !referredToMe(i));
 
 function ownWords(i: Shown, who: Person | undefined): string {
   const { step, assigned } = participationOf(i, who?.id);
