@@ -198,8 +198,8 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   await Promise.all([lin, wang].map((page) => page.context().close()));
 
   for (let n = 0; n < 45; n++) await tell('vol-gao', { kind: 'reported_back', words: '收到' });
-  await until(async () => (await shown()).earlier);
   const timeline = (await tab(li, '经过')).getByRole('region', { name: '时间线' });
+  await timeline.getByRole('button', { name: /^全部 [6-9]\d 条/ }).waitFor();
   await timeline.getByText('由 王强 带队').waitFor();
   assert.equal(await timeline.getByText(/^(收到|其他记录)$/).count(), 0);
   await openMessages(li);

@@ -191,10 +191,11 @@ test('somebody of the errands group, who hears no alarm, runs an errand', { time
   await gao.getByLabel(/^到哪里找您/).fill('西街3号');
   await button(gao, '发送地址').click();
 
-  await button(qiao, /跑腿代办.*请您来办/s).waitFor();
+  const offered = button(qiao.getByRole('region', { name: '还没人接' }), /跑腿代办/);
+  await offered.waitFor();
   await look(qiao, 'errands');
   await touches(qiao, 'Take and finish an errand', async () => {
-    await button(qiao, /跑腿代办.*请您来办/s).click();
+    await offered.click();
     await button(qiao, '我来办').click();
     await card(qiao).getByText('西街3号').waitFor();
     await headline(gao, '民事服务组接了');

@@ -65,15 +65,18 @@
     void [height, room];
     if (!frame) return;
     if (fromEnd !== undefined) frame.scrollTop = frame.scrollHeight - fromEnd;
-    else if (following) frame.scrollTop = frame.scrollHeight;
+    else if (following) frame.scrollTop = Math.max(frame.scrollTop, endOf(frame));
     top = frame.scrollTop;
     if (!untrack(() => reader.loading)) fromEnd = undefined;
   });
 
+  /** Where the list rests: at its end, unless that would hide the beginning of the newest message. */
+  const endOf = (f: HTMLElement): number => Math.min(f.scrollHeight - f.clientHeight, f.querySelector<HTMLElement>('ol > li:last-child')?.offsetTop ?? 0);
+
   /** Only scrolling up leaves the end: a list that grows moves the end away too. */
-  function scrolled({ scrollTop, scrollHeight, clientHeight }: HTMLElement): void {
-    following = scrollTop + clientHeight >= scrollHeight - slack || (following && scrollTop >= top);
-    top = scrollTop;
+  function scrolled(f: HTMLElement): void {
+    following = f.scrollTop >= endOf(f) - slack || (following && f.scrollTop >= top);
+    top = f.scrollTop;
     if (fromEnd !== undefined) remember();
     if (!following) reader.more(0);
   }

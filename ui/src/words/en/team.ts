@@ -82,7 +82,7 @@ export const enTeam: Record<keyof typeof zhTeam, string> = {
   'team.map.offered': 'For you',
   'team.waits': 'A sector is waiting for you',
   'team.now.offered': 'Please search sector {name}',
-  'team.now.held': 'You are searching sector {name}',
+  'team.now.held': 'Your sector: {name}',
   'team.within': 'You are in it',
   'team.shared': 'together with others',
   'team.done.searched': 'Sector {name} is searched',
