@@ -82,6 +82,10 @@
     width: 0;
     overflow-wrap: anywhere;
   }
+  input::placeholder {
+    color: var(--quiet);
+    opacity: 1;
+  }
   button {
     padding: 8px 12px;
   }
