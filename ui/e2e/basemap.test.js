@@ -87,7 +87,7 @@ test('a base map put in force by an admin is drawn at other stations, with its c
   await next.getByText(credit).waitFor();
   assert.equal(await now.getByText(credit).count(), 0, 'a preview changes nothing');
   await shot(admin, 'admin-map-preview');
-  const scale = (map) => map.locator('.leaflet-control-scale-line');
+  const scale = (map) => map.locator('.scale');
   const before = await scale(next).innerText();
   for (let k = 0; k < 2; k++) await next.getByRole('button', { name: '+' }).click();
   await scale(now).filter({ hasNotText: before }).waitFor();

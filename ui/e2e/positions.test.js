@@ -72,7 +72,6 @@ inSmallCounty((seats) => {
     await onDuty(phone);
     await phone.context().setGeolocation(north(1.5, 20));
     await opened.getByText('误差 20 米').waitFor();
-    await press(phone, '返回');
     await showMap(phone);
     const tap = () => phone.locator('.leaflet-container').click({ position: { x: 16, y: 100 } });
     await tap();

@@ -1,19 +1,25 @@
 <script lang="ts">
+  import { distanceWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 
-  // The north arrow and the buttons over a map.
-  const { zoom, all, outside }: {
+  // The north arrow, the scale and the buttons over a map.
+  const { pixelsPerMetre, zoom, all, outside }: {
+    pixelsPerMetre: number;
     zoom: ((by: 1 | -1) => void) | undefined;
     /** Shows everything that the map is about. */
     all: (() => void) | undefined;
     /** How many alarms lie outside the view. */
     outside: number;
   } = $props();
+
+  /** The longest round distance that fits into 110 px. */
+  const metres = $derived([50_000, 20_000, 10_000, 5000, 2000, 1000, 500, 200, 100, 50].find((m) => m * pixelsPerMetre <= 110) ?? 20);
 </script>
 
 <div class="north" aria-hidden="true">
   <svg viewBox="0 0 20 28"><path d="M10 1 17 22l-7-5-7 5z" /></svg>{say('map.north')}
 </div>
+{#if pixelsPerMetre}<div class="scale" style:width="{metres * pixelsPerMetre}px">{distanceWords(metres)}</div>{/if}
 {#if all}
   <div class="tools">
     {#if outside}<button type="button" class="outside" onclick={all}>{say('map.outside', { n: outside })}</button>{/if}
@@ -43,6 +49,16 @@
     flex-direction: column;
     align-items: center;
     color: var(--map-ink);
+    pointer-events: none;
+  }
+  .scale {
+    position: absolute;
+    bottom: 10px;
+    left: 12px;
+    z-index: 500;
+    border-bottom: 2px solid;
+    color: var(--map-ink);
+    white-space: nowrap;
     pointer-events: none;
   }
   .north svg {

@@ -16,7 +16,7 @@
   import { callersOf, drawCallers, markCallers } from './callers';
   import { CanvasLayer, type Overlay } from './canvas';
   import { drawCovered } from './covered';
-  import { at, drawTerritory, labelTerritory, type TerritoryLayer } from './territory';
+  import { at, drawTerritory, labelTerritory, pixels, type TerritoryLayer } from './territory';
   import { drawMarks } from './incidents';
   import { Labels } from './labels';
   import { drawLive, type Live } from './live';
@@ -113,6 +113,7 @@
   let opened = $state.raw<string[]>([]);
   /** The person has moved the map away from what it is about. */
   let strayed = $state(false);
+  let pixelsPerMetre = $state(0);
   /** How many alarms lie outside the view. */
   let outside = $state(0);
 
@@ -142,7 +143,7 @@
     route: route !== undefined,
     line: line ?? [],
     goal,
-    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), lastSeen: say('map.last_seen'), time: (t) => sinceWords(t, clock.now), ring: (far, beyond) => ringLabel(focus?.chase, far, beyond), start: ringStartWords(focus, county.gridName, clock.now) },
+    marks: { seen: say('chase.map.seen'), unseen: say('chase.map.unseen'), lastSeen: say('map.last_seen'), time: (t) => sinceWords(t, clock.now), ring: (far, beyond) => near && beyond ? [] : ringLabel(focus?.chase, far, beyond), start: ringStartWords(focus, county.gridName, clock.now) },
     now: clock.now,
     datum,
   });
@@ -150,8 +151,9 @@
   const below = new CanvasLayer((c, m, size) => drawTerritory(c, m, size, territory, readPalette(box), base), 'tilePane');
   const above = new CanvasLayer((c, m, size) => {
     const palette = readPalette(box);
+    pixelsPerMetre = pixels(m, { lon: m.getCenter().lng, lat: m.getCenter().lat }, 10_000) / 10_000;
     const labels = new Labels(size);
-    labels.avoid(box, (box.parentElement ?? box).querySelectorAll('.tools, .zoom, .north, .way, .note, .leaflet-control-scale'));
+    labels.avoid(box, (box.parentElement ?? box).querySelectorAll('.tools, .zoom, .north, .way, .note, .scale'));
     markCallers(c, m, callers, datum, palette, labels);
     overlay?.draw(c, m, datum, palette, labels);
     drawSilence(c, m, silence, datum, palette);
@@ -185,7 +187,7 @@
     const ground = close || near ? (overlay?.places ?? []) : [];
     const scene = near ? undefined : pointOf(focus?.place);
     const beside = scene && ground.some((p) => distance(p, scene) < besideWithin) ? [scene] : [];
-    if (ground.length) return steer(() => map?.fitBounds([...ground, ...beside, ...calling].map(drawnAt), { paddingTopLeft: [24, near ? 40 : 72], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
+    if (ground.length) return steer(() => map?.fitBounds([...ground, ...beside, ...calling].map(drawnAt), { paddingTopLeft: [24, near ? 40 : 84], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
     const places = close
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview
@@ -251,7 +253,6 @@
       maxZoom: 18,
       ...(still ? { dragging: false, touchZoom: false, scrollWheelZoom: false, doubleClickZoom: false, boxZoom: false, keyboard: false } : {}),
     });
-    if (!still) L.control.scale({ imperial: false, position: 'bottomleft' }).addTo(made);
     below.addTo(made);
     above.addTo(made);
     if (!still) made.on('click', click);
@@ -355,7 +356,7 @@
   <div bind:this={box} class="map" lang={chosen.language === 'zh' ? 'zh-CN' : 'en'}></div>
   {#if route}<p class="way">{route}</p>{/if}
   {#if !still}
-    <MapTools zoom={near ? undefined : (by) => map?.setZoom(map.getZoom() + by)} all={picking || (near && !strayed) ? undefined : all} outside={near ? 0 : outside} />
+    <MapTools {pixelsPerMetre} zoom={near ? undefined : (by) => map?.setZoom(map.getZoom() + by)} all={picking || (near && !strayed) ? undefined : all} outside={near ? 0 : outside} />
     {#if listed.length}{#key opened}<MarkList {county} incidents={listed} select={pick} close={() => (opened = [])} />{/key}{/if}
   {/if}
   {#if base && info}<p class="note">{info.credit || info.title}</p>
@@ -419,12 +420,5 @@
   }
   .still .note {
     max-width: calc(100% - 16px);
-  }
-  .map :global(.leaflet-control-scale-line) {
-    background: none;
-    border-color: var(--map-ink);
-    color: var(--map-ink);
-    font-size: inherit;
-    text-shadow: none;
   }
 </style>

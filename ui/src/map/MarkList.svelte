@@ -48,7 +48,7 @@
     right: 8px;
     bottom: 8px;
     left: 8px;
-    z-index: 1001; /* over Leaflet's scale */
+    z-index: 501; /* over the map's tools */
     display: flex;
     flex-direction: column;
     max-width: 420px;

@@ -3,13 +3,13 @@ import { around, type Labels } from './labels';
 import { countOf, type Mark } from './marks';
 import type { Palette } from './palette';
 
-const numerals = { 1: '!', 2: '二', 3: '三', 4: '四' } as const;
+const numerals = { 1: '!', 2: '二', 3: '三', 4: '' } as const;
 
 /** Draws the marks, the worst last, so that nothing covers it. */
 export function drawMarks(c: CanvasRenderingContext2D, marks: Mark[], selected: string | undefined, drillWords: string, palette: Palette, labels: Labels): void {
   for (const m of [...marks].reverse()) {
     const chosen = m.incident.id === selected;
-    const r = chosen ? 15 : m.incident.grade === 4 ? 11 : 13;
+    const r = (m.incident.grade === 4 ? 8 : 13) + (chosen ? 2 : 0);
     const p = L.point(m.x, m.y);
     if (chosen) ring(c, m, r + 6, palette);
     grade(c, m, r, palette);
@@ -46,7 +46,7 @@ function grade(c: CanvasRenderingContext2D, { x, y, incident: i }: Mark, r: numb
   c.fillStyle = hollow ? palette.paper : colour;
   c.fill();
   c.stroke();
-  c.fillStyle = hollow ? colour : palette.paper;
+  c.fillStyle = palette.paper;
   write(c, numerals[i.grade], x, y + (i.grade === 2 ? r * 0.3 : 1), i.grade === 1 ? r * 1.5 : r, palette);
 }
 

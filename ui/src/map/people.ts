@@ -60,7 +60,7 @@ function lookOf({ name, position }: Colleague, hasRoom: boolean, now: number, pa
   const old = isLate(position, now) || isStale(position, now);
   const colour = old ? palette.ink : step === 'on_scene' ? palette.fine : step === 'accepted' || step === 'en_route' ? palette.honey : palette.act;
   const common = { initial: hasRoom ? initialOf(name) : '', dashed: !isGood(position, now) };
-  if (step !== 'on_scene' && step !== 'en_route') return { ...common, fill: palette.paper, edge: colour, ink: palette.text };
+  if (old || (step !== 'on_scene' && step !== 'en_route')) return { ...common, fill: palette.paper, edge: colour, ink: old ? palette.ink : palette.text };
   return { ...common, fill: colour, edge: palette.paper, ink: colour === palette.honey ? palette.onHoney : palette.paper };
 }
 

@@ -5,7 +5,7 @@
   // A grade by shape and numeral, so that it can be read without colours. 一 on a red octagon would look like "no entry".
   const { grade, word = false }: { grade: Grade; word?: boolean } = $props();
 
-  const numerals = { 1: '!', 2: '二', 3: '三', 4: '四' } as const;
+  const numerals = { 1: '!', 2: '二', 3: '三', 4: '' } as const;
   const name = $derived(say(`grade.${grade}`));
 </script>
 
@@ -18,9 +18,9 @@
     {:else if grade === 3}
       <path d="M2 2h20v20H2z" class="full" />
     {:else}
-      <circle cx="12" cy="12" r="10.5" class="open" />
+      <circle cx="12" cy="12" r="7" class="open" />
     {/if}
-    <text x="12" y={grade === 2 ? 19.5 : grade === 1 ? 18.5 : 16.5} class:large={grade === 1} class:dark={grade === 4}>{numerals[grade]}</text>
+    <text x="12" y={grade === 2 ? 19.5 : grade === 1 ? 18.5 : 16.5} class:large={grade === 1}>{numerals[grade]}</text>
   </svg>
   {#if word}<span aria-hidden="true">{name}</span>{/if}
 </span>
@@ -47,9 +47,6 @@
   text.large {
     font-size: 18px;
     font-weight: 900;
-  }
-  text.dark {
-    fill: currentColor;
   }
   .full {
     fill: currentColor;

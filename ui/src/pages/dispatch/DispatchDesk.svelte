@@ -230,6 +230,9 @@
     height: calc(100vh / var(--zoom, 1));
     font-size: 15px;
   }
+  .dispatch:lang(en) {
+    --queue: max(360px, 22%);
+  }
   main {
     flex: 1;
     min-height: 0;

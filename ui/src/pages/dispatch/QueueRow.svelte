@@ -117,6 +117,9 @@
     align-items: center;
     padding-left: 30px;
   }
+  .note {
+    max-width: 100%;
+  }
   .note + .note::before,
   .note + .rest > :first-child::before {
     content: '·';

@@ -195,6 +195,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'official.emergency': 'Emergency',
   'official.fire': 'Fire',
   'official.security': 'Security',
+  'official.violence': 'Violence or weapons',
   'official.service': 'Service',
   'official.assistance': 'Assistance',
 

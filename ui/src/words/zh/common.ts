@@ -194,6 +194,7 @@ export const zhCommon = {
   'official.emergency': '突发紧急',
   'official.fire': '火情',
   'official.security': '治安警情',
+  'official.violence': '打架斗殴、持械',
   'official.service': '民生服务',
   'official.assistance': '协助',
 
