@@ -43,7 +43,7 @@ export const enTeam: Record<keyof typeof zhTeam, string> = {
   'team.sector': 'Sector {name}',
   'team.state.free': 'free',
   'team.state.taken': 'being searched by {who}',
-  'team.state.searched': 'searched, nobody',
+  'team.state.searched': 'searched',
   'team.state.taken.for': '{who}, for {n} min',
   'team.state.support': '{who} calls for support',
   'team.state.searched.by': '{who} found nobody',

@@ -61,7 +61,7 @@ export const zhClues = {
   'travel.e_trike': '电动三轮',
   'travel.car': '汽车',
   'chase.title': '可能到达的范围',
-  'chase.ring': '可能已到 {far} 内',
+  'chase.ring': '可能已到 {far}内',
   'chase.from': '最后看到：{time}，按{travel}算',
   'chase.from.raise': '还没有人看到，从上报处、按{travel}算',
   'chase.head_start': '按已先走 {n} 分钟算',

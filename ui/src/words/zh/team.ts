@@ -42,7 +42,7 @@ export const zhTeam = {
   'team.sector': '{name} 号片',
   'team.state.free': '没人找',
   'team.state.taken': '{who}在找',
-  'team.state.searched': '找过，没有',
+  'team.state.searched': '找完了',
   'team.state.taken.for': '{who}，找了 {n} 分钟',
   'team.state.support': '{who}，请求支援',
   'team.state.searched.by': '{who}找完了，没有',
