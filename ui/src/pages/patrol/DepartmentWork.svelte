@@ -123,7 +123,7 @@
     grid-auto-rows: max-content;
     gap: 12px;
     min-height: 0;
-    margin: 0 -10px;
+    margin: 0 -10px 10px;
     padding: 4px 10px 10px;
     overflow-y: auto;
   }
