@@ -112,9 +112,9 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
 
   // One touch calls again all who have not answered.
   await (await tab(li, '人')).getByRole('button', { name: '再叫一遍' }).click();
-  await (await deliveries(li)).getByRole('button', { name: '点名呼叫王强' }).waitFor();
+  await (await deliveries(li)).getByRole('button', { name: '点名呼叫林晓' }).waitFor();
   await li.keyboard.press('Escape');
-  await (await tab(li, '经过')).getByText(/^点名呼叫：.*王强/).first().waitFor();
+  await (await tab(li, '经过')).getByText(/^点名呼叫：.*林晓/).first().waitFor();
   await wang.context().close();
 });
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
 import { bar, choose } from './front.js';
-import { addNote, answer as tell, isSent, more, receipt } from './receipt.js';
+import { addNote, answer as tell, isSent, more, receipt, skipAll } from './receipt.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -109,7 +109,8 @@ inSmallCounty((seats) => {
     for (const i of [panic, ill]) await until(async () => (await one(i.id)).cancel_asked);
     await kiosk.getByText(/已告诉调度员/).waitFor();
     assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
-    await reads(/^(林晓|1 位村民)答应去$/); // and is not counted a second time
+    await until(async () => (await receipt(kiosk).getByRole('listitem').filter({ hasText: /答应去|已签收/ }).count()) === 2); // and counts once
+    await reads('120 已知晓');
     await Promise.all([desk, wang].map((page) => page.context().close()));
   });
 
@@ -265,6 +266,7 @@ inSmallCounty((seats) => {
 
     for (const name of ['回首页', /^有人打人/, /^家里人打人/, '确认上报']) await button(name, phone).click();
     await addNote(phone, '他还在门口');
+    await skipAll(phone);
     await phone.getByText('您的补充已发送').waitFor();
     assert.equal(await phone.getByText(/他还在门口|再说说情况/).count(), 0);
     await shot(phone, 'red-added');
