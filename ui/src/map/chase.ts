@@ -73,8 +73,9 @@ export function drawChase(c: CanvasRenderingContext2D, map: L.Map, chase: Chase,
   }
   for (const m of chase.marks ?? []) mark(c, at(map, m.place, datum), m, m.event === chase.event, palette, words, labels);
   // Where the ring's edge is out of view, its size stands at the foot of the map, or else near its centre.
-  const spots: Spot[] = [...onCircle(p, r, size), [size.x / 2, size.y - 70, 'center'], ...around(p, 30), ...around(p, 66)];
-  words.ring(metres, beyond).forEach((line, k) => labels.add(line, spots.map(([x, y, align, lines = 0]): Spot => [x, y, align, lines + 1.7 * k]), k === 0 && !beyond));
+  const ringWords = words.ring(metres, beyond);
+  const spots: Spot[] = [...onCircle(p, r, size), [size.x / 2, size.y - 38, 'center', 1.7 * (1 - ringWords.length)], ...around(p, 30), ...around(p, 66)];
+  ringWords.forEach((line, k) => labels.add(line, spots.map(([x, y, align, lines = 0]): Spot => [x, y, align, lines + 1.7 * k]), k === 0 && !beyond));
 }
 
 function mark(c: CanvasRenderingContext2D, p: L.Point, m: NonNullable<Chase['marks']>[number], last: boolean, palette: Palette, words: MarkWords, labels: Labels): void {
