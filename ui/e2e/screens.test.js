@@ -4,8 +4,10 @@ import { after, before, test } from 'node:test';
 import { allButColours, colours, inChinese, inEnglish, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { button, press } from './desk.js';
-import { raise } from './front.js';
+import { particulars, timeline } from './column.js';
+import { button, fromHeader, press } from './desk.js';
+import { pressUnderName } from './firstpage.js';
+import { more, raise } from './front.js';
 import { shot } from './shots.js';
 
 const sizes = {
@@ -80,6 +82,9 @@ const shorten = (page) =>
     }
   });
 
+/** The pages whose choice of language is folded away, with the way to it. */
+const pressFolded = { '/kiosk': more, '/patrol': pressUnderName, '/dispatch': fromHeader };
+
 test('axe reports no violations on any page, in both languages and themes', { timeout: 300_000 }, async () => {
   const { page } = await arrive('caojiawu-post', '/', undefined, 'light');
   await inChinese(page);
@@ -88,7 +93,9 @@ test('axe reports no violations on any page, in both languages and themes', { ti
     await page.setViewportSize(sizes[path.split('?')[0]] ?? sizes['/']);
     await page.goto(county.at('caojiawu-post', path));
     const hasLanguages = path !== '/manual/' && path !== '/docs';
-    if (hasLanguages) await page.getByRole('button', { name: 'English' }).first().waitFor();
+    const folded = pressFolded[path.split('?')[0]];
+    if (hasLanguages) await (folded ? page.getByText('已连接') : page.getByRole('button', { name: 'English' })).first().waitFor();
+    if (folded === fromHeader) await page.locator('.leaflet-container').waitFor();
     if (path === '/docs') {
       await page.locator('main[aria-busy=false]').waitFor();
       await shorten(page);
@@ -98,14 +105,15 @@ test('axe reports no violations on any page, in both languages and themes', { ti
     await page.locator('html[data-theme=dark]').waitFor();
     assert.deepEqual(await violations(page, colours), [], `${path} in the dark theme`);
     if (hasLanguages) {
-      await inEnglish(page);
+      await (folded ? folded(page, 'English') : inEnglish(page));
+      await page.locator('html[lang=en]').waitFor();
       assert.deepEqual(await violations(page, allButColours), [], `${path} in English`);
     }
   }
   await page.context().close();
 });
 
-test('a page has the theme of the device, or the chosen one, from its first frame', { timeout: 300_000 }, async () => {
+test('a page has the theme of the device, or the chosen one, before its styles apply', { timeout: 300_000 }, async () => {
   const { page } = await arrive('hancun-post', '/patrol');
   const theme = () => page.locator('html').getAttribute('data-theme');
   const turns = (name) => page.locator(`html[data-theme=${name}]`).waitFor();
@@ -119,10 +127,10 @@ test('a page has the theme of the device, or the chosen one, from its first fram
   };
   await choose('浅色');
   await turns('light');
-  // Runs before anything else of the page.
+  // Only the emergency numbers come earlier, without styles.
   await page.addInitScript(() => {
     new MutationObserver(() => {
-      if (document.body) window.atFirst ??= document.documentElement.dataset.theme;
+      if (document.querySelector('link[rel=stylesheet]')) window.atFirst ??= document.documentElement.dataset.theme;
     }).observe(document, { childList: true, subtree: true });
   });
   await page.reload();
@@ -199,7 +207,7 @@ test('a call for support takes precedence over every alarm at another station an
 
   // The kiosk's idle screen shows nothing of a police incident that was raised there.
   assert.ok(kiosk.frames.some((f) => f.includes('"category":"security"')));
-  await kiosk.page.getByRole('button', { name: '完成' }).click();
+  await kiosk.page.getByRole('button', { name: '回首页' }).click();
   await kiosk.page.getByRole('heading', { name: '出了什么事' }).waitFor();
   const listed = kiosk.page.getByRole('region', { name: '附近正在处置' });
   assert.doesNotMatch(await listed.innerText(), /治安警情|偷抢/);
@@ -256,10 +264,12 @@ test('a dispatcher transfers an incident to another cell, which handles it to th
   await dialog.getByRole('button', { name: '确定' }).click();
 
   await queue(there).getByRole('button', { name: /着火了/ }).click();
-  await detail(there).getByRole('definition').filter({ hasText: '曹家务乡' }).waitFor();
+  await (await particulars(there.page)).getByRole('definition').filter({ hasText: '曹家务乡' }).waitFor();
+  await there.page.keyboard.press('Escape');
+  await timeline(there.page);
   await detail(there).getByText('移交给：曹家务乡').first().waitFor();
   await shot(there.page, 'dispatch-transferred');
-  await detail(there).getByRole('button', { name: '办结' }).click();
+  await press(there.page, '办结');
   const end = there.page.getByRole('dialog');
   await end.getByRole('textbox').fill('隐患已除');
   await end.getByRole('button', { name: '确定' }).click();
