@@ -1,14 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
-  // A person with their most important state: minutes away, on the scene, or unreachable.
+  // A person with their most important state: agreed to go, minutes away, on the scene, or unreachable.
   const {
     name,
     title = '',
     state = 'coming',
     wide = false,
     children,
-  }: { name: string; /** Their office, before the name. */ title?: string; state?: 'coming' | 'there' | 'away'; wide?: boolean; children?: Snippet } = $props();
+  }: { name: string; /** Their office, before the name. */ title?: string; state?: 'agreed' | 'coming' | 'there' | 'away'; wide?: boolean; children?: Snippet } = $props();
 
   const first = $derived(Array.from(name.trim())[0] ?? '');
   /** A longer name, such as a namesake's with role and home, gets a line of its own. */
@@ -69,6 +69,11 @@
   }
   .long .note {
     margin-left: 2.5em;
+  }
+  .agreed .face {
+    background: none;
+    box-shadow: inset 0 0 0 2px var(--honey);
+    color: inherit;
   }
   .there {
     background: var(--fine-soft);

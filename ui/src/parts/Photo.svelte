@@ -67,7 +67,6 @@
     padding: 4px 8px;
     border: 1px dashed var(--line);
     border-radius: 6px;
-    font-size: 0.85em;
   }
   .act {
     margin-top: 12px;

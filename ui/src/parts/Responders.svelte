@@ -23,7 +23,7 @@
 
 <ul>
   {#each sorted.slice(0, maxShown) as p, n (p.person ?? n)}
-    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} title={plain && p.name && p.role && policeRoles.includes(p.role) ? roleName(p.role) : ''} state={p.step === 'on_scene' || p.searches ? 'there' : 'coming'}>{arrivalWords(p, clock.now, plain)}</PersonChip></li>
+    <li><PersonChip name={p.name ?? roleName(p.role ?? 'volunteer')} title={plain && p.name && p.role && policeRoles.includes(p.role) ? roleName(p.role) : ''} state={p.step === 'on_scene' || p.searches ? 'there' : p.step === 'accepted' ? 'agreed' : 'coming'}>{arrivalWords(p, clock.now, plain)}</PersonChip></li>
   {/each}
   {#if sorted.length > maxShown}<li class="quiet">+{sorted.length - maxShown}</li>{/if}
   {#if wanted > 0}<li class="quiet">{say('phone.wanted', { n: wanted })}</li>{/if}
