@@ -60,12 +60,12 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   await look(cadre, 'cadre');
 
   // A text that is too long is kept whole and not sent, and the mark of the last notice is gone.
-  await cadre.getByText('已存到县里').waitFor();
+  await cadre.getByText('已发送').waitFor();
   await cadre.getByLabel(/^通知内容/).fill('水'.repeat(1370));
   await press(cadre, /^发布$/);
   await cadre.getByText('请删去 1070 字').waitFor();
   assert.equal((await cadre.getByLabel(/^通知内容/).inputValue()).length, 1370);
-  assert.equal(await cadre.getByText('已存到县里').count(), 0);
+  assert.equal(await cadre.getByText('已发送').count(), 0);
   await look(cadre, 'long');
   await cadre.getByLabel(/^通知内容/).fill('');
 

@@ -55,7 +55,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   // Nothing large gets through now, and the page is loaded anew: the report is sent all the same, and what was said follows.
   await lin.route('**/v1/media', (route) => route.abort());
   await report.getByRole('button', { name: '确认上报' }).click();
-  await lin.getByRole('dialog').getByText(/录音等待发送|本站已存|县记录/).first().waitFor();
+  await lin.getByRole('dialog').getByText(/录音等待发送|已存|已发送/).first().waitFor();
 
   const zhou = await at('xinzhuang', '/patrol?person=grid-zhou', phone);
   const row = zhou.getByRole('button', { name: /公共设施/ }).first();

@@ -175,8 +175,7 @@
     font-weight: 700;
   }
   .pair button[aria-pressed='true'] {
-    background: var(--act);
-    color: var(--on-act);
+    box-shadow: inset 0 0 0 3px var(--act);
   }
   fieldset {
     margin: 0;

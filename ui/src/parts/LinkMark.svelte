@@ -4,6 +4,8 @@
 
   // The connection's state, for screen readers. Sighted users see nothing while all is well, and LinkBar when it is not.
   const { desk }: { desk: Desk } = $props();
+
+  const { state } = $derived(desk.feed);
 </script>
 
-<span class="hidden" role="status" aria-live="off" data-station={desk.feed.state === 'up' ? desk.county.station : undefined}>{say(`link.${desk.feed.state === 'up' || desk.feed.state === 'connecting' ? desk.feed.state : 'down'}`)}</span>
+<span class="hidden" role="status" aria-live="off" data-station={desk.feed.state === 'up' ? desk.county.station : undefined}>{say(state === 'up' ? 'link.up' : state === 'connecting' ? 'link.connecting' : 'link.down')}</span>

@@ -81,7 +81,7 @@
         {#if l.lost && !counts(l)}
           <p>{say('dispatch.lost.by', { person: personName(l.lost.by), time: timeOf(l.lost.at, clock.now) })}</p>
         {/if}
-        {#if l.provisional || !counts(l)}<Recorded provisional={l.provisional} lost={!counts(l)} />{/if}
+        {#if l.provisional || !counts(l)}<Recorded lost={!counts(l)} />{/if}
       </div>
     </li>
   {/each}

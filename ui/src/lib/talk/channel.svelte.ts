@@ -1,6 +1,6 @@
 import { isMissing } from '../../words/texts';
 import { zh } from '../../words/zh';
-import type { Line, Message, Shown } from '../api/api';
+import type { Message, Shown } from '../api/api';
 import type { Desk } from '../desk/desk.svelte';
 import { isCommitted, participationOf } from '../incident/participation';
 import type { Tone } from '../sound/sound.svelte';
@@ -39,9 +39,6 @@ export function sorted(channel: Message[] = []): Sorted {
     unreadable: channel.filter(isUnreadable),
   };
 }
-
-/** Whether a line of the timeline is one of the hundreds that searchers make. */
-export const isSearchersLine = (l: Pick<Line, 'kind'>): boolean => l.kind === 'sector_marked' || l.kind === 'reported_back';
 
 /**
  * The messages of others that call for a person's attention. Announcements are for those who take part, answers for the

@@ -163,7 +163,7 @@
               <p class="ok">
                 ✓ {say('handover.acked', { person: name(m.acknowledged.by), time: timeOf(m.acknowledged.at, clock.now) })}
                 <span class="told"><Written text={m.words} /></span>
-                {#if m.provisional}<Recorded provisional />{/if}
+                {#if m.provisional}<Recorded />{/if}
               </p>
             {:else if mine || !incoming || holds}
               <div class="say">

@@ -45,7 +45,7 @@
     {#if i.sealed}<strong>{say('desk.sealed')}</strong>{/if}
     {#if i.status === 'reported' || (i.alarm.open && !isClosed(i))}<span>{say(`grade.${i.grade}`)}</span>{:else}<strong>{sayName('status', i.status)}</strong>{/if}
     <span class="figures">#{shortNumber(i.id)}</span>
-    {#if i.provisional}<Recorded provisional />{/if}
+    {#if i.provisional}<Recorded />{/if}
   </p>
 </header>
 <!-- It scrolls when a form below takes its room, which a keyboard can do only with the focus in it. -->

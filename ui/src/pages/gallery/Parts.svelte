@@ -84,7 +84,7 @@
 {#snippet marks()}
   <p class="row">{#each grades as grade (grade)}<GradeMark {grade} word />{/each}<DrillMark /></p>
   <p class="row">{#each grades as grade (grade)}<span class="badge g{grade}">{say(`grade.${grade}`)}</span>{/each}</p>
-  <p class="row"><Recorded /><Recorded provisional /><Recorded lost /></p>
+  <p class="row"><Recorded /><Recorded lost /></p>
 {/snippet}
 {@render group('gallery.marks', 'GradeMark, DrillMark, .badge, Recorded', marks)}
 

@@ -35,7 +35,6 @@ export const enChannel: Record<keyof typeof zhChannel, string> = {
   'news.others': '{n} more with updates',
   'channel.voice': 'A voice message',
   'channel.locked': 'A locked phone does not hear the channel: keep this page open',
-  'timeline.searchers': 'Include sector marks and answers ({n})',
   'kind.led': 'Change of leader',
   'kind.led.person': '{person} leads',
   'kind.led.nobody': 'Nobody leads any more',

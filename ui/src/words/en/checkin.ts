@@ -61,7 +61,6 @@ export const enCheckIn: Record<keyof typeof zhCheckIn, string> = {
   'support.task.near': 'at the place of the task',
   'support.task.far': '{distance} {bearing} of the place of the task',
   'support.nobody': 'Nobody is going to help yet',
-  'support.next': 'Nobody is going to help yet. Ring first; if there is no answer, send somebody.',
   'support.send': 'Send help',
   'support.going': 'The others see that you are going to help',
   'support.sending': 'Sending your call for support',

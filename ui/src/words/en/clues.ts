@@ -25,7 +25,6 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'earlier.searching': 'Earlier messages have not all been searched yet',
   'thread.new': '{n} new',
   'thread.merged': 'in merged #{n}',
-  'thread.reporter': 'Reporter',
   'voice.add': 'Add a photo or say more',
   'voice.say': 'Say it',
   'voice.stop': 'Done',

@@ -10,7 +10,6 @@ export const enCovered: Record<keyof typeof zhCovered, string> = {
   'covered.on': 'Green squares show ground walked. Keep the screen on to mark it.',
   'covered.vague': 'Your position is not exact enough to mark ground now.',
   'covered.stop': 'Stop marking',
-  'covered.again': 'Mark where I walk',
   'covered.all': 'Green squares: somebody has walked here, about {area} ha',
   'covered.all.full': 'Green squares: somebody has walked here, about {area} ha. The limit is reached; new ground may be missing.',
 };

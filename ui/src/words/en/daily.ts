@@ -77,7 +77,6 @@ export const daily = {
   'due.none': 'Nothing is due today',
   'due.overdue': 'Overdue {n}',
   'due.open': 'Due {n}',
-  'due.mine': 'To do today',
   'task.wish': 'Wished for',
   'task.appointment': 'Appointed',
   'task.step': 'To be done',

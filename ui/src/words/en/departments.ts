@@ -18,7 +18,6 @@ export const departments = {
   'refer.leads': 'leads',
   'refer.assists': 'assists',
   'refer.past': 'last time',
-  'refer.mine': 'Referred to you',
   'refer.accept': 'Accept',
   'refer.answer': 'Answer',
   'refer.more': 'Add to the answer',
@@ -54,5 +53,4 @@ export const departments = {
   'deliver.going': 'The village is working on it',
   'deliver.reported': 'Reported as done, being checked',
   'deliver.over': 'Done',
-  'refer.duty': 'What is referred to you is listed below; nothing rings',
 };

@@ -109,7 +109,6 @@ export const enPeople = {
   'start.own.admin.what': 'Admins: add, invite and end people.',
   'start.back': 'Back to the start page',
 
-
   'reads.sealed': 'This incident is sealed',
   'reads.sealed.means': 'Touch why you open it. Who reads it, when and why is recorded, and cannot be taken back.',
   'reads.why.handling': 'I am handling it',

@@ -1,7 +1,6 @@
 import type { zhTalk } from '../zh/talk';
 
 export const enTalk: Record<keyof typeof zhTalk, string> = {
-  'group.duty': 'What the village asks of you is listed below. Nothing rings.',
   'group.none': 'Nothing to do now',
   'group.consent': 'This phone will list what the village asks of you. It does not ring. The county sees this about you:',
   'group.consent.answers': "What you take on, what you write and the outcome go into the county's record, and are kept as long as the county prescribes.",
@@ -22,12 +21,10 @@ export const enTalk: Record<keyof typeof zhTalk, string> = {
   'talk.new.reporter': 'Messages from the reporter: {n}',
   'talk.earlier': 'Show {n} earlier',
   'talk.write.worker': 'Write to whoever handles it',
-  'talk.write.reporter': 'Write to the reporter',
   'talk.readers': "Read by whoever has it in hand, a department that gets it, and the township's desk and police",
   'talk.readers.too': "Also read by whoever has it in hand, a department that gets it, and the township's desk and police",
   'talk.readers.kiosk': 'Anybody who knows the number can read these messages at this station, also after it is closed. Write nothing private.',
   'talk.readers.reporter.kiosk': 'Reported at a kiosk: anybody who knows the number can read this there, also after it is closed. Write no names, addresses or private matters.',
-  'talk.readers.reporter': 'The reporter reads this',
   'talk.unsent': 'Messages can no longer be sent here. What you began was not sent:',
   'talk.visit': 'Visit {time}',
   'talk.visit.past': 'A visit had been announced for {time}',
@@ -58,7 +55,6 @@ export const enTalk: Record<keyof typeof zhTalk, string> = {
   'talk.address.given': 'Address given',
   'talk.address.correct': 'Correct the address',
   'talk.address.awaited': 'The reporter is being asked for the address',
-  'talk.ring.offer': 'Would you like to be rung?',
   'talk.ring.ask': 'May whoever handles this ring you?',
   'talk.ring.seen': 'The police, the desk and follow-up callers see it.',
   'talk.ring.yes': 'Yes, ring me',
@@ -69,7 +65,6 @@ export const enTalk: Record<keyof typeof zhTalk, string> = {
   'talk.ring.withdrawn': 'Please do not ring me',
   'talk.ring.not': 'The reporter has not agreed to be rung',
   'talk.ring.lost': 'The number was lost. Ask the reporter for it again.',
-  'talk.questions': 'Answer a few questions',
   'talk.verdict.words': 'Anything to add (optional)',
   'talk.verdict.readers': 'The township and follow-up callers read it',
   'talk.verdict.unsatisfied': 'It is recorded that you are not satisfied. The township checks the work, and then opens the incident again.',

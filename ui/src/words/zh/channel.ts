@@ -34,7 +34,6 @@ export const zhChannel = {
   'news.others': '另有 {n} 件也有新情况',
   'channel.voice': '一段录音',
   'channel.locked': '锁屏或切到别的应用就听不到喊话，请开着这一页',
-  'timeline.searchers': '连分片进展和回话一起看（{n} 条）',
   'kind.led': '更换带队',
   'kind.led.person': '由 {person} 带队',
   'kind.led.nobody': '不再有人带队',

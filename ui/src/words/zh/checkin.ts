@@ -59,7 +59,6 @@ export const zhCheckIn = {
   'support.task.near': '就在任务地点',
   'support.task.far': '任务地点{bearing} {distance}',
   'support.nobody': '还没有人应答',
-  'support.next': '还没有人应答。先打电话，打不通就派人。',
   'support.send': '派人支援',
   'support.going': '已告诉大家您去支援',
   'support.sending': '正在发出支援请求',

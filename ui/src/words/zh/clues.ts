@@ -23,7 +23,6 @@ export const zhClues = {
   'earlier.searching': '较早的留言还没查完',
   'thread.new': '{n} 条新留言',
   'thread.merged': '并入件 #{n}',
-  'thread.reporter': '报警人',
   'voice.add': '拍照或说话补充',
   'voice.say': '说一段话',
   'voice.stop': '说完了',

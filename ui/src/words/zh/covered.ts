@@ -7,7 +7,6 @@ export const zhCovered = {
   'covered.on': '绿色方块是走过的地方，屏幕亮着才标得上',
   'covered.vague': '定位不够准，现在标不上',
   'covered.stop': '停止标出',
-  'covered.again': '标出我走过的地方',
   'covered.all': '绿色方块：有人走过，约 {area} 亩',
   'covered.all.full': '绿色方块：有人走过，约 {area} 亩。已到上限，新走的地方可能标不上',
 };

@@ -77,7 +77,6 @@ export const daily = {
   'due.none': '今天没有到期的事',
   'due.overdue': '超期 {n}',
   'due.open': '到期 {n}',
-  'due.mine': '今天要办',
   'task.wish': '希望办理',
   'task.appointment': '约定办理',
   'task.step': '该做',

@@ -18,7 +18,6 @@ export const departments = {
   'refer.leads': '主办',
   'refer.assists': '协办',
   'refer.past': '上次办理',
-  'refer.mine': '转来的事',
   'refer.accept': '接单',
   'refer.answer': '答复',
   'refer.more': '补充答复',
@@ -54,5 +53,4 @@ export const departments = {
   'deliver.going': '村里正在办',
   'deliver.reported': '已报办好，等核实',
   'deliver.over': '已办完',
-  'refer.duty': '转来的事列在下面，不响铃',
 };

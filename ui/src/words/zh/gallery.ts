@@ -4,7 +4,7 @@ export const zhGallery = {
   'gallery.type': '文字',
   'gallery.link': '链接',
   'gallery.colours': '颜色和含义',
-  'gallery.fine': '正常、已存到县里',
+  'gallery.fine': '正常',
   'gallery.stale': '断线、数据过时',
   'gallery.people': '人',
   'gallery.act': '下一步',

@@ -109,7 +109,6 @@ export const zhPeople = {
   'start.own.admin.what': '管理员：添加、邀请、停用人员。',
   'start.back': '回到首页',
 
-
   'reads.sealed': '这是保密警情',
   'reads.sealed.means': '请点一下为什么打开。谁、何时、为何查阅都记入县记录，不能撤回。',
   'reads.why.handling': '处置这件事',
