@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { device, open } from '../e2e/chromium.js';
 import { County } from '../e2e/county.js';
 import { select } from '../e2e/desk.js';
+import { matter } from '../e2e/firstpage.js';
 import { choose } from '../e2e/front.js';
 import { xinzhuang } from '../e2e/seats.js';
 
@@ -106,8 +107,6 @@ async function residents() {
   const kiosk = await onDuty(village, '/kiosk', screen);
   const notice = kiosk.getByRole('button', { name: /^村里通知/ });
   await notice.waitFor();
-  // People would scan the code on the printed sheet, and it leads to the demo.
-  await kiosk.getByRole('button', { name: /手机扫码上报/ }).locator('svg, img').evaluate((code) => (code.style.filter = 'blur(5px)'));
   await picture(kiosk, 'kiosk');
   await notice.click();
   await kiosk.getByRole('region', { name: '建议和答复' }).waitFor();
@@ -124,9 +123,9 @@ async function quarrel() {
   const answers = { about: 'neighbours', blows: 'no', first: 'village' };
   await kiosk('/v1/alerts', { category: 'dispute', note: '邻居的柴垛堵了过道，两家吵起来了', answers });
   const worker = await onDuty(village, '/patrol?person=grid-zhou', handset);
-  await press(worker.getByRole('region', { name: '我的任务' }), /矛盾纠纷.*请您来办/);
+  await matter(worker, /柴垛/).click();
   await press(worker, '我来办');
-  await worker.getByRole('button', { name: '记进展' }).waitFor();
+  await worker.getByRole('button', { name: '说和了' }).waitFor();
   await picture(worker, 'village-narrow');
 }
 
@@ -143,14 +142,13 @@ async function fire() {
   await phone.getByRole('alertdialog').getByRole('button', { name: '我去' }).waitFor();
   await picture(phone, 'phone-narrow');
   await press(phone, '我去');
-  await select(desk, /火情/);
+  await select(desk, /着火了/);
   await picture(desk, 'desk');
-  await press(phone, /^附近还有/);
-  await phone.getByRole('group', { name: /^附近的消火栓/ }).evaluate((list) => list.scrollIntoView({ block: 'center' }));
+  await phone.getByRole('note').getByText(/消火栓/).waitFor();
   await picture(phone, 'nearby-narrow');
   await press(phone, '定时报平安');
   await press(phone, '30 分钟');
-  await phone.getByText(/还剩 29 分/).waitFor();
+  await press(phone, '30 分钟内报平安');
   await picture(phone, 'check-in-narrow');
 }
 

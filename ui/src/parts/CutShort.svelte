@@ -12,6 +12,5 @@
 <style>
   p {
     margin: 4px 12px;
-    font-size: 0.9em;
   }
 </style>

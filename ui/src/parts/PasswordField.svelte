@@ -51,6 +51,5 @@
   }
   p {
     margin-top: 4px;
-    font-size: 0.9em;
   }
 </style>

@@ -27,6 +27,5 @@
     padding: 4px 8px;
     border: 1px dashed var(--line);
     border-radius: 6px;
-    font-size: 0.85em;
   }
 </style>

@@ -27,7 +27,7 @@ describe('catalogue', () => {
   it('has no unused keys', () => {
     const all = Object.values(sources).join('\n');
     const families = [...all.matchAll(/`([a-z0-9.]+)\.\$\{/g)].map((m) => `${m[1]}.`);
-    const named = ['role.', 'status.', 'stepped.', 'step.', 'source.', 'level.', 'rating.', 'evidence.', 'clock.', 'task.', 'delivered.', 'notifier.', 'missed.', 'post.', 'why.'];
+    const named = ['role.', 'status.', 'stepped.', 'source.', 'level.', 'rating.', 'evidence.', 'clock.', 'task.', 'delivered.', 'notifier.', 'missed.', 'post.', 'why.'];
     const [quoted, prefixes] = [new Set(all.split("'")), [...families, ...named]];
     expect(Object.keys(zh).filter((key) => !quoted.has(key) && !prefixes.some((f) => key.startsWith(f)))).toEqual([]);
   });

@@ -31,7 +31,7 @@
     gap: 8px;
     flex: none;
     padding: 0 12px;
-    font-size: 0.8em;
+    font-size: max(22px, 0.8em);
     white-space: nowrap;
   }
   svg {

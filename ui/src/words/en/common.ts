@@ -118,7 +118,6 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'status.void': 'Void',
   'status.cancelled': 'Cancelled',
 
-  'step.declined': 'Cannot come',
   'stepped.accepted': 'Accepted',
   'stepped.accepted.police': 'Accepted',
   'stepped.declined': 'Cannot come',
@@ -182,11 +181,6 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'seen.helpers.house': 'All who come to help see this: say which street and which house',
   'seen.village': 'Those in the village who settle it, police and dispatch see this',
   'seen.police': 'Only police and dispatch see this',
-  'step.here': 'Kept at this station',
-  'step.near': 'Kept nearby',
-  'step.record': 'On the county record',
-  'step.reach': 'Reaching people nearby',
-  'step.reach.police': 'Reaching the police',
 
   'official.emergency': 'Emergency',
   'official.fire': 'Fire',

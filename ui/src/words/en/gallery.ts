@@ -5,7 +5,7 @@ export const enGallery: Record<keyof typeof zhGallery, string> = {
   'gallery.type': 'Type',
   'gallery.link': 'a link',
   'gallery.colours': 'Colours and what they mean',
-  'gallery.fine': 'fine, on the record',
+  'gallery.fine': 'fine',
   'gallery.stale': 'link lost, out of date',
   'gallery.people': 'people',
   'gallery.act': 'the next step',

@@ -117,7 +117,6 @@ export const zhCommon = {
   'status.void': '不予受理',
   'status.cancelled': '已撤销',
 
-  'step.declined': '去不了',
   'stepped.accepted': '答应去',
   'stepped.accepted.police': '已签收',
   'stepped.declined': '去不了',
@@ -181,11 +180,6 @@ export const zhCommon = {
   'seen.helpers.house': '来帮忙的人都会看到：写清哪条街、哪一家',
   'seen.village': '村里来办的人、民警和调度能看到',
   'seen.police': '只有民警、辅警和调度能看到',
-  'step.here': '保存在本站',
-  'step.near': '邻近站点保存',
-  'step.record': '进入县记录',
-  'step.reach': '送达附近的人',
-  'step.reach.police': '送达民警',
 
   'official.emergency': '突发紧急',
   'official.fire': '火情',
