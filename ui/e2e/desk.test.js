@@ -111,10 +111,10 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   assert.equal(await detail(li).getByRole('listitem').filter({ hasText: /^派警/ }).count(), 0);
 
   // One touch calls again all who have not answered.
-  await (await tab(li, '人')).getByRole('button', { name: '再叫一遍' }).click();
   await (await deliveries(li)).getByRole('button', { name: '点名呼叫林晓' }).waitFor();
   await li.keyboard.press('Escape');
-  await (await tab(li, '经过')).getByText(/^点名呼叫：.*林晓/).first().waitFor();
+  await press(li, '再叫一遍');
+  await (await tab(li, '经过')).getByText(/^点名呼叫：.*孙磊.*林晓/).first().waitFor();
   await wang.context().close();
 });
 

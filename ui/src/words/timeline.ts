@@ -52,10 +52,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
       if (Array.isArray(body['to']) && body['to'].length) return say('kind.wave.named', { who: body['to'].map((p) => personName(text(p))).join(' ') });
       if (Array.isArray(body['skills']) && body['skills'].length) return say('kind.wave.skills', { skills: body['skills'].map((s) => codedWords(skills, text(s))).join(' '), ring: ringWords(Number(body['ring'] ?? 0)) });
       if (body['repeat']) return say('kind.wave.repeat', { ring: ringWords(Number(body['ring'] ?? 0)) });
-      return say(body['continues'] ? 'kind.wave.continues' : 'kind.wave', {
-        n: Number(body['wave'] ?? 0),
-        ring: ringWords(Number(body['ring'] ?? 0)),
-      });
+      return say(body['continues'] ? 'kind.wave.continues' : 'kind.wave', { ring: ringWords(Number(body['ring'] ?? 0)) });
     case 'clue':
       return say(body['seen'] ? 'kind.clue.seen' : 'kind.clue.unseen');
     case 'assigned':

@@ -52,7 +52,6 @@ import type {
   SimilarResponse,
   StationView,
   Territory,
-  WaveReceipts,
   Shown as ShownIncident,
 } from './api.gen';
 
@@ -118,7 +117,6 @@ export type Place = PlaceForm;
 export type ProblemBody = Partial<Problem>;
 export type RaiseBody = RaiseRequest;
 export type Question = AskedQuestion;
-export type Receipts = WaveReceipts;
 export type Responder = ShownResponder;
 export type Roster = RosterResponse;
 export type RosterSlot = ShownSlot;
@@ -153,7 +151,7 @@ export type Reads = ReadsResponse;
 export type MemberDetail = PersonResponse;
 export type DeviceInfo = DeviceView;
 /** An incident as this person may see it. Requested alone, it has more fields than in frames and lists. */
-export type Shown = ShownIncident & Partial<Pick<IncidentDetail, 'receipts' | 'kept' | 'jurisdiction' | 'goes_on' | 'led_to'>>;
+export type Shown = ShownIncident & Partial<Pick<IncidentDetail, 'kept' | 'jurisdiction' | 'goes_on' | 'led_to'>>;
 export type StationInfo = StationView;
 export type Similar = SimilarIncident;
 /** Possible duplicates of an incident, and those merged into it. */

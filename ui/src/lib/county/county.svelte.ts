@@ -9,7 +9,6 @@ import type {
   Move,
   Member,
   Position,
-  Receipts,
   RoleOfCounty,
   RosterSlot,
   DeliveryStatus,
@@ -114,7 +113,6 @@ export class County {
   desks = $state<DeskNow[]>([]);
   /** The roster slots of the person signed in. */
   mySlots = $state<RosterSlot[]>([]);
-  receipts = new SvelteMap<string, Receipts>();
   /** Delivery status by incident; only its dispatchers receive it. */
   deliveryStatuses = new SvelteMap<string, DeliveryStatuses>();
   /**
@@ -192,9 +190,6 @@ export class County {
         break;
       case 'stations':
         if (frame.stations) this.#setStations(frame.stations);
-        break;
-      case 'receipts':
-        this.receipts.set(`${frame.incident}/${frame.wave}`, frame);
         break;
       case 'roll':
         this.deliveryStatuses.set(frame.incident, { people: frame.people ?? [], more: frame.more ?? 0 });
@@ -430,8 +425,7 @@ export class County {
     const whose = shown.jurisdiction ?? before?.jurisdiction; // frames do not carry it
     this.pages.follow(before, shown);
     if (shown.status === 'archived') this.deliveryStatuses.delete(shown.id);
-    this.incidents.set(shown.id, { ...withKnownPlace(shown, before), receipts: shown.receipts ?? before?.receipts ?? [], ...(whose ? { jurisdiction: whose } : {}) });
-    for (const r of shown.receipts ?? []) this.receipts.set(`${shown.id}/${r.wave}`, r);
+    this.incidents.set(shown.id, { ...withKnownPlace(shown, before), ...(whose ? { jurisdiction: whose } : {}) });
   }
 }
 

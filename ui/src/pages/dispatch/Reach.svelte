@@ -43,7 +43,8 @@
 
   function callAgain(): void {
     calledAt = clock.now;
-    call(silent.map((p) => p.person));
+    const sent = (i.assigned ?? []).filter((a) => !i.answers?.some((b) => b.person === a.person));
+    call([...new Set([...sent, ...silent].map((p) => p.person))]);
   }
 </script>
 
