@@ -6,8 +6,6 @@ import { device, readJSON } from '../browser/storage';
 import { Stride } from '../geo/stride';
 import { store, walksKey, type Stored } from './storedwalks';
 
-export { walksKey };
-
 /** How often new ground is sent at most, and how often a station is asked whether it still has the rest, in ms. */
 const [sendEvery, confirmEvery] = [15_000, 120_000];
 /** How many blocks a station takes at once. */

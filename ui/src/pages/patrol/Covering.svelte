@@ -4,7 +4,7 @@
   import { reviewCoverage, walksOf } from '../../lib/desk/covered.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { marksGround } from '../../lib/geo/stride';
-  import { walksKey } from '../../lib/duty/walks.svelte';
+  import { walksKey } from '../../lib/duty/storedwalks';
 
   // Marks and sends the ground that one person walks, whichever screen is open. It shows nothing.
   const { desk }: { desk: Desk } = $props();
