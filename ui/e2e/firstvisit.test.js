@@ -74,7 +74,7 @@ test('later views are fetched unasked and once, so they open after the link is c
 });
 
 test('the first views are light, and raise, ring and answer without any further file', { timeout: 300_000 }, async (t) => {
-  const [resident, responder] = [await phone(t), await phone(t)];
+  const [resident, responder] = [await phone(t), await phone(t, { viewport: { width: 390, height: 844 } })];
   const views = { report: await firstView(resident, '/report'), patrol: await firstView(responder, '/patrol?person=officer-wang') };
   for (const [name, { bytes }] of Object.entries(views)) {
     t.diagnostic(`/${name}: ${bytes} bytes`);
