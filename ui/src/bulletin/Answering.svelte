@@ -1,11 +1,5 @@
-<script lang="ts" module>
-  import type { Shown } from '../lib/api/api';
-
-  /** Whether this person may answer a proposal, or works on one that has its answer. */
-  export const answersProposal = (i: Shown): boolean => Boolean(i.may?.includes('published')) || Boolean(i.proposal?.at);
-</script>
-
 <script lang="ts">
+  import type { Shown } from '../lib/api/api';
   import type { Desk } from '../lib/desk/desk.svelte';
   import SentMark from '../parts/SentMark.svelte';
   import Written from '../parts/Written.svelte';

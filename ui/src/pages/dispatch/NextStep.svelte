@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { answersProposal } from '../../bulletin/Answering.svelte';
+  import { answersProposal } from '../../bulletin/who';
   import type { Candidate, Candidates, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';

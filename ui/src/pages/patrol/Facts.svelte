@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { answersProposal } from '../../bulletin/Answering.svelte';
+  import { answersProposal } from '../../bulletin/who';
   import { whereWords } from '../../lib/desk/where';
   import { isGood } from '../../lib/geo/fix';
   import { isClosed } from '../../lib/incident/closed';

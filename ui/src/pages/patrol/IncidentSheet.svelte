@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import Answering, { answersProposal } from '../../bulletin/Answering.svelte';
+  import Answering from '../../bulletin/Answering.svelte';
+  import { answersProposal } from '../../bulletin/who';
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';

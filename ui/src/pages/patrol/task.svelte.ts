@@ -1,4 +1,4 @@
-import { answersProposal } from '../../bulletin/Answering.svelte';
+import { answersProposal } from '../../bulletin/who';
 import type { Shown, Step } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { callerAt, callFor } from '../../lib/desk/support';

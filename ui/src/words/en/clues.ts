@@ -15,7 +15,6 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'photo.waits': 'photo waits to be sent',
   'photo.lost': 'The photo was not taken: {why}; the words were sent',
   'photo.add': 'Add a photo',
-  'photo.add.done': 'Photo sent',
   'photo.tocard': 'Put it on the clue card (for everybody called)',
   'photo.oncard': 'On the clue card',
   'earlier.thread': 'Show earlier messages',

@@ -50,8 +50,6 @@ export const daily = {
   'book.dropped': 'It was called off or not taken up',
   'book.found': 'What you booked',
   'book.number': 'Number',
-  'book.keep.sealed': 'Keep the number, to ask the police post. To keep it secret, this station does not look it up.',
-  'book.keep.pin': 'Keep the number and the PIN. Tell nobody the PIN.',
   'book.pin': 'PIN',
   'book.pin.ask': 'To read messages, add something or rate the work, enter your four-digit PIN.',
   'book.lost': 'Lost it? If you reported by phone, look there. Or tell the police post: its follow-up call takes your verdict.',

@@ -36,7 +36,6 @@ export const zhCheckIn = {
   'checkin.fine.by': '{person} {time} 已报平安',
   'checkin.fine.own': '本人 {time} 已报平安',
   'checkin.send': '{who}到点没报平安，还没有人去',
-  'checkin.tag.missed': '没报平安',
   'checkin.tag.fine': '已报平安',
   'checkin.line.set': '报平安，计时 {n} 分钟',
   'checkin.line.ended': '报平安，结束计时',

@@ -13,7 +13,6 @@ export const zhClues = {
   'photo.waits': '照片等待发送',
   'photo.lost': '照片没有收下：{why}；文字已发送',
   'photo.add': '拍照补充',
-  'photo.add.done': '照片已发送',
   'photo.tocard': '放上线索卡（群众可见）',
   'photo.oncard': '已在线索卡上',
   'earlier.thread': '看更早的留言',

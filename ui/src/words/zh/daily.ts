@@ -50,8 +50,6 @@ export const daily = {
   'book.dropped': '这件事已撤销或未受理',
   'book.found': '您登记的事',
   'book.number': '编号',
-  'book.keep.sealed': '请记下编号：凭它向派出所询问。为了保密，本站查不到。',
-  'book.keep.pin': '请记下编号和查询码。查询码别告诉任何人。',
   'book.pin': '查询码',
   'book.pin.ask': '要看留言、补充或评价，请输入 4 位查询码。',
   'book.lost': '忘了？用手机报的，在那部手机上看。也可以告诉派出所，回访电话里会记下您的评价。',
