@@ -38,8 +38,9 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await choose(kiosk, 'dispute');
   const note = kiosk.getByLabel(/^情况/);
   await note.fill('楼上漏水，两家吵起来了');
-  await kiosk.getByText('只有民警、辅警和调度能看到').last().waitFor();
+  await kiosk.getByText('派去办的人、民警和调度能看到').last().waitFor();
   await kiosk.getByRole('group', { name: /动手/ }).getByRole('button', { name: '没有' }).click();
+  assert.equal(await kiosk.getByRole('button', { name: '确认上报' }).count(), 0, 'sent now, it would not reach the village');
   await kiosk.getByRole('group', { name: /先请谁/ }).getByRole('button', { name: /村里的/ }).click();
   await kiosk.getByText('村里来办的人、民警和调度能看到').last().waitFor();
   assert.deepEqual(await violations(kiosk), []);

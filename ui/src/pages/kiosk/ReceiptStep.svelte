@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Action, Shown } from '../../lib/api/api';
-  import { placeHint, villageReads } from '../../lib/county/categories';
+  import { placeHint, readersHint } from '../../lib/county/categories';
   import { landmarksAround } from '../../lib/county/lastseen';
   import { wayGiven } from '../../lib/incident/way';
   import type { Item } from '../../lib/outbox/outbox.svelte';
@@ -32,7 +32,7 @@
   ]);
   const readers = $derived.by(() => {
     if (question?.public) return say(i.chase ? 'kiosk.sought.hint' : 'kiosk.seen');
-    return say(question && villageReads(r.category, r.answers) ? 'seen.village' : 'seen.police');
+    return say(question ? readersHint(r.category, r.answers) : 'seen.police');
   });
 
   function send(action: Action): Promise<Item> {

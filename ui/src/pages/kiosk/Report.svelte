@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { placeHint, villageReads } from '../../lib/county/categories';
+  import { isUnrouted, placeHint, readersHint } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { streetsOnPhone } from '../../lib/geo/streets';
   import { Draft, saveDraft } from '../../lib/outbox/draft.svelte';
@@ -62,7 +62,7 @@
 </script>
 
 {#snippet happened()}
-  <label>{say('kiosk.note')} <small class="quiet">{say(villageReads(category, form.answers) ? 'seen.village' : 'seen.police')}</small><textarea bind:value={form.note} rows="1" maxlength="1000"></textarea></label>
+  <label>{say('kiosk.note')} <small class="quiet">{say(readersHint(category, form.answers))}</small><textarea bind:value={form.note} rows="1" maxlength="1000"></textarea></label>
 {/snippet}
 
 {#snippet place()}
@@ -107,7 +107,7 @@
         {@render place()}
       {/if}
     </FirstAnswers>
-    <button type="submit" class="act">{say('kiosk.confirm.send')}</button>
+    {#if !isUnrouted(category, form.answers)}<button type="submit" class="act">{say('kiosk.confirm.send')}</button>{/if}
   </form>
 </Sheet>
 

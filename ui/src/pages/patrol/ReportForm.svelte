@@ -5,7 +5,7 @@
   import { asksLastSeen } from '../../lib/county/lastseen';
   import { formatVoice } from '../../lib/sound/voice';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
-  import { placeHint, villageReads } from '../../lib/county/categories';
+  import { isUnrouted, placeHint, readersHint } from '../../lib/county/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
@@ -36,7 +36,6 @@
   const dropped = $derived(droppedWords(sent, desk.outbox.items));
   const category = $derived(desk.county.category(id));
   const home = $derived(desk.county.stationOf(desk.session.person?.home ?? desk.session.station));
-  const readers = $derived(villageReads(category, answers) ? 'seen.village' : 'seen.police');
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
@@ -67,7 +66,7 @@
   <Dialog title={plainWords(category, id)} {close}>
     <form onsubmit={(e) => void submit(e)}>
       <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
-      <label>{say('kiosk.note')} <span class="quiet">{say(readers)}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
+      <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(category, answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
       <FirstAnswers {category} {answers} client={desk.client} />
       <label>{say('kiosk.where.words')} <span class="quiet">{say(placeHint(category, answers))}</span><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
       <div class="pair">
@@ -75,7 +74,7 @@
         {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
       </div>
       <p class="quiet">{say('phone.report.110')}</p>
-      <button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>
+      {#if !isUnrouted(category, answers)}<button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>{/if}
     </form>
   </Dialog>
 {/if}
