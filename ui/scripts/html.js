@@ -3,35 +3,37 @@ import { readFileSync } from 'node:fs';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-/** A chunk and all that it imports. through gives the imports to follow. */
-function withImports(entry, bundle, through) {
-  const found = new Set([entry]);
-  for (const chunk of found) for (const file of through(chunk)) found.add(bundle[file]);
-  return [...found];
+/** A chunk and all that it imports, each after its imports. importsOf gives those to follow. */
+function withImports(chunk, bundle, importsOf, seen = new Set()) {
+  if (seen.has(chunk)) return [];
+  seen.add(chunk);
+  return [...importsOf(chunk).flatMap((file) => withImports(bundle[file], bundle, importsOf, seen)), chunk];
 }
 
-const isEnglish = (chunk) => chunk.facadeModuleId?.endsWith('/src/words/en.ts');
-const filesOf = (chunk) => [chunk.fileName, ...chunk.viteMetadata.importedCss];
-
-/** Links to what a page loads after its first view. The browser ignores them; the page and the service worker read them. */
-function linksAfter(entry, bundle) {
+/**
+ * Links to a page's stylesheets, and to what it loads after its first view. The browser ignores the latter; the page and the
+ * service worker read them. Where two rules weigh the same the later link wins, so a component's follow those of its parts.
+ */
+function linksOf(entry, bundle) {
   const first = withImports(entry, bundle, (chunk) => chunk.imports);
-  const later = withImports(entry, bundle, (chunk) => [...chunk.imports, ...chunk.dynamicImports]).filter((chunk) => !first.includes(chunk));
-  return later.flatMap((chunk) => filesOf(chunk).map((file) => `<link rel="${isEnglish(chunk) ? 'english' : 'later'}" href="/${file}">`));
+  const all = withImports(entry, bundle, (chunk) => [...chunk.imports, ...chunk.dynamicImports]);
+  const basic = first.find((chunk) => chunk.moduleIds.some((id) => id.endsWith('/styles/base.css')));
+  return [...new Set([basic, ...all])].flatMap((chunk) => {
+    const styles = [...chunk.viteMetadata.importedCss];
+    if (first.includes(chunk)) return styles.map((file) => `<link rel="stylesheet" href="/${file}">`);
+    const rel = chunk.facadeModuleId?.endsWith('/src/words/en.ts') ? 'english' : 'later';
+    return [chunk.fileName, ...styles].map((file) => `<link rel="${rel}" href="/${file}">`);
+  });
 }
 
+/** In the head, a stylesheet or script that never arrives would keep the page white. The program still waits for them. */
 function complete(html, { chunk, bundle }) {
-  // In the head, a stylesheet or script that never arrives would keep the page white. The program still waits for them.
-  const stylesheet = /<link rel="stylesheet"[^>]*>/g;
-  const [base, ...others] = html.match(stylesheet);
-  // A later view's rules override the basic ones, and give way to those of the page around it.
-  const links = [base, ...linksAfter(chunk, bundle), ...others];
   const tooOld = Object.values(bundle).find((file) => file.names?.includes('too-old.js'));
   return html
-    .replace(stylesheet, '')
+    .replace(/<link rel="stylesheet"[^>]*>/g, '')
     .replace('<script type="module"', (program) => `<script defer src="/${tooOld.fileName}"></script>\n${program}`)
     .replace('<body>', () => `<body>\n${read('standby.html')}<script src="/theme.js"></script>`)
-    .replace('</body>', () => `${links.join('\n')}\n</body>`)
+    .replace('</body>', () => `${linksOf(chunk, bundle).join('\n')}\n</body>`)
     .replace(/^\s+/gm, '');
 }
 
