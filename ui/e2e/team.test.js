@@ -276,7 +276,7 @@ test('a searcher without a link keeps his sector, reports it, and catches up', a
 
 test('the leader and the desk redraw the sectors', async () => {
   const { drawn } = await team();
-  await adjust(zhang, /，没有$/);
+  await adjust(zhang, /找完了/);
   await press(zhang, '再找一遍');
   await listed(/找完 0 片/);
   await adjust(zhang, /没人找/);
