@@ -62,13 +62,13 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'red-question');
     assert.deepEqual(await violations(kiosk), []);
     await button('我去', wang).click();
-    await reads('已签收');
+    await reads(/民警.*答应去，还没出发/);
     assert.equal(await button('我去', lin).count(), 0, 'the village has not heard');
 
     await answer(/有人病了伤了/).evaluate((b) => (b.click(), b.click()));
     await button('我去', lin).click();
     await kiosk.reload();
-    await Promise.all([reads('已签收'), reads(/(林晓|1 位村民)答应去/)]);
+    await Promise.all([reads(/民警.*答应去，还没出发/), reads(/(林晓|1 位村民)答应去/)]);
     assert.equal(await question().count(), 0);
     assert.deepEqual((await ringing()).map((i) => i.category).sort(), ['emergency', 'panic']);
     const ill = await raised('emergency');
@@ -109,7 +109,7 @@ inSmallCounty((seats) => {
     for (const i of [panic, ill]) await until(async () => (await one(i.id)).cancel_asked);
     await kiosk.getByText(/已告诉调度员/).waitFor();
     assert.equal((await one(panic.id)).coming, 1, 'the officer who accepted both is still coming to the first');
-    await until(async () => (await receipt(kiosk).getByRole('listitem').filter({ hasText: /答应去|已签收/ }).count()) === 2); // and counts once
+    await until(async () => (await receipt(kiosk).getByRole('listitem').filter({ hasText: '答应去' }).count()) === 2); // and counts once
     await reads('120 已知晓');
     await Promise.all([desk, wang].map((page) => page.context().close()));
   });

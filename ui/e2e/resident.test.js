@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { choose, more as fromHeader, raise } from './front.js';
+import { bar, choose, more as fromHeader, raise } from './front.js';
 import { assertFrame } from './inview.js';
 import { answer, more, numberAndPIN, receipt, skipAll } from './receipt.js';
 import { shot } from './shots.js';
@@ -50,10 +50,20 @@ async function witness(page, seat, as) {
   await answer(page, '往哪边走了', '南');
   await answer(page, '怎么走的', '电动三轮');
   await answer(page, '被带走的人', { words: '六七岁女孩，红外套' });
+  await page.getByRole('heading', { name: '车是什么样的？' }).waitFor(); // the way is not asked twice
   await skipAll(page);
   await page.getByText(/^六七岁女孩，红外套 · 最后看到 .* 辛屯村西头 · 电动三轮 · 往南$/).waitFor();
+  const { chase } = await as('disp-li', `/v1/incidents/${id}`);
+  assert.ok(!chase.raise && chase.from.lon < 116.499, 'the ring starts at the landmark that she named');
   await act('disp-li', { kind: 'resolved', code: 'found_safe', words: '已送回家' });
   await assertFrame(page, seat, [page.getByRole('heading', { name: '人找到了，平安' }), page.getByRole('button', { name: '不满意' })]);
+  if (seat !== 'kiosk') return;
+
+  // Another alarm takes the receipt's place, and the bar keeps the outcome.
+  await as('disp-li', '/v1/alerts', { category: 'fire', place: { lon: 116.501, lat: 39.321 } });
+  await bar(page).getByRole('button', { name: /着火了/ }).click();
+  await page.getByRole('button', { name: /知道了/ }).click();
+  await bar(page).getByRole('button', { name: /^人找到了，平安 附近还有 1 件急事/ }).waitFor();
 }
 
 test('a report from a phone without an account, until its verdict; and a visit booked from home', { timeout: 300_000 }, async (t) => {
@@ -135,7 +145,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await alarm(officer).getByRole('button', { name: '我去' }).click();
 
   // The phone follows it, also after the page was closed, and the kiosk finds it by its number.
-  await phone.getByText('民警 王强 已签收，还没出发').waitFor();
+  await phone.getByText('民警 王强 答应去，还没出发').waitFor();
   assert.deepEqual(await violations(phone), []);
   await shot(phone, 'receipt');
   const digits = await numberAndPIN(phone);

@@ -46,7 +46,7 @@
     <PhotoInput bind:photo small />
     <VoiceInput bind:voice hold />
     {#if begun}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}
-    <small {id} class="quiet">{say(exposed ? 'talk.readers.too' : 'talk.readers')}</small>
+    <small {id} class="quiet" class:known={!exposed && c.messages?.some((m) => !m.from)}>{say(exposed ? 'talk.readers.too' : 'talk.readers')}</small>
   </form>
 {:else if begun}
   <div class="notice" role="alert">
@@ -83,5 +83,11 @@
     margin-top: 0;
     color: var(--stale);
     font-weight: 700;
+  }
+  /* Whoever has written has read it, and the messages need the room. */
+  @media (max-height: 600px) {
+    .known {
+      display: none;
+    }
   }
 </style>

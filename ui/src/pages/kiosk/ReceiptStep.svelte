@@ -8,7 +8,7 @@
   import { travelWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Ask from './Ask.svelte';
-  import { stepOf, type Step } from './asking';
+  import { asksLooksOnly, stepOf, type Step } from './asking';
   import Compass from './Compass.svelte';
   import type { Reported } from './reported.svelte';
   import { placeAction, placeQuestion } from './whereabouts';
@@ -61,7 +61,7 @@
 {:else if question}
   {@const { id, choices } = question}
   <Ask
-    title={question.name[chosen.language]}
+    title={asksLooksOnly(r, question) ? say('receipt.vehicle') : question.name[chosen.language]}
     {readers}
     choices={choices?.map((c) => ({ id: c.id, name: c.name[chosen.language] })) ?? []}
     field={choices?.length ? undefined : { draft: `kiosk.asked.${i.id}.${id}`, most: maxAnswer, before: r.answers[id] }}

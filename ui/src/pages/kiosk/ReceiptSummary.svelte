@@ -29,7 +29,7 @@
   </div>
 {/if}
 {#if !r.closed}
-  {#if taken.some((b) => b.kind === 'asked' || (b.kind === 'note' && b.words !== dangerNote))}<p class="fine" role="status">{say('kiosk.add.sent')}</p>{/if}
+  {#if !r.conversation?.messages?.length && taken.some((b) => b.kind === 'asked' || (b.kind === 'note' && b.words !== dangerNote))}<p class="fine" role="status">{say('kiosk.add.sent')}</p>{/if}
   {#if r.sent.some((b) => b.kind === 'caller_given') && !r.conversation?.may_ring}<p class="fine" role="status">{say('kiosk.callback.done')}</p>{/if}
 {/if}
 {#each r.called as c (c.service)}<p>{say('kiosk.called.done', { service: c.service })}{c.number ? ` · ${say('kiosk.called.as', { number: c.number })}` : ''}</p>{/each}

@@ -19,6 +19,9 @@ export const isErrand = (view: Step | Errand): view is Errand => errands.some((e
 /** The shipped rules' questions for whom to look for, and for how they left. */
 const [soughtQuestion, travelQuestion] = ['person', 'walks'];
 
+/** Whether this is the shipped question for vehicle, colour and way, of which the buttons have left only the vehicle's looks. */
+export const asksLooksOnly = (r: Reported, q: Question): boolean => q.name.zh === '什么交通工具，什么颜色，往哪边走' && Boolean(r.way.travel);
+
 export const stepOf = (question: string): Step => `ask.${question}`;
 
 /** The questions that the form of a report has answered. */
@@ -28,7 +31,7 @@ export const answeredBy = (body: Partial<RaiseBody>): Step[] => [...Object.keys(
 export function questionsOf(r: Reported): Question[] {
   if (r.category?.books || r.category?.id === 'errand') return []; // their forms have asked
   const asks = withoutLastSeen(r.category, asksLastSeen(r.incident), r.answers)?.asks ?? [];
-  const doubled = (q: Question): boolean => q.id === travelQuestion && r.may('way_given') && !r.answers[q.id];
+  const doubled = (q: Question): boolean => !r.answers[q.id] && (q.id === travelQuestion ? r.may('way_given') : asksLooksOnly(r, q) && r.way.travel === 'foot');
   const own = asks.filter((q) => !q.chooses && !q.post?.length && !doubled(q) && r.may(q.public ? 'described' : 'asked'));
   return [...own.filter((q) => q.id === soughtQuestion), ...own.filter((q) => q.id !== soughtQuestion)];
 }

@@ -31,8 +31,7 @@ export function nearestWords(people: Responder[], now: number): string {
 /** What an officer is doing, to follow his name. */
 export function officerWords(p: Responder, now: number): string {
   const state = stateOf(p);
-  if (state === 'agreed') return say('receipt.signed') + say('receipt.comma') + say('receipt.not_left');
-  return say(`receipt.state.${state}`, { who: '' }).trim() + nearestWords([p], now);
+  return say(`receipt.state.${state}`, { who: '' }).trim() + (state === 'agreed' ? say('receipt.comma') + say('receipt.not_left') : nearestWords([p], now));
 }
 
 /** "1 位村民在路上，2 位答应去". */

@@ -63,6 +63,12 @@ function ended(outcome: string | undefined, category: Category | undefined): Hea
 
 const hasEnded = (i: Shown | undefined): boolean => i?.alarm.open === false && Boolean(i.alarm.ended_at);
 
+/** How a report has ended, in words that passers-by may read; empty while it is open. into: what it was merged into. */
+export function overWords(i: Shown | undefined, into: Shown | undefined, category: Category | undefined): string {
+  if (!i || !(isOver(i) || hasEnded(i.mine?.merged_into ? into : i))) return '';
+  return category?.alarm === false ? say('receipt.over') : ended(i.goes_on?.outcome ?? i.mine?.outcome, category).title;
+}
+
 /** Whether the work has ended: for a merged report, that on the incident which it went into. */
 export function isOver(i: Shown): boolean {
   if (!i.mine?.merged_into) return isClosed(i);

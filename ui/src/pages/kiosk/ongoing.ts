@@ -7,7 +7,7 @@ import { numberOf, readable } from '../../lib/incident/number';
 import { categoryWords, placeWords, plainWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 import type { Front } from './doors';
-import { comingWords } from './headline';
+import { comingWords, overWords } from './headline';
 import type { Call, Visit } from './visit.svelte';
 
 /** A call from this kiosk, or an alarm nearby. Anybody passing can read it. */
@@ -28,14 +28,18 @@ function stateOf(visit: Visit, c: Call): string {
 }
 
 function ownCalls({ county }: Desk, visit: Visit): Entry[] {
-  return visit.receipts.map((c) => ({
-    id: c.id,
-    title: plainWords(county.category(c.category), c.category),
-    state: `${say('kiosk.yours')} ${stateOf(visit, c)}`,
-    alarm: visit.waits(c) ? visit.shownOf(c) : undefined,
-    sounds: false,
-    to: { at: 'call', id: c.id },
-  }));
+  const endOf = (c: Call): string => overWords(visit.shownOf(c), county.incidents.get(visit.shownOf(c)?.mine?.merged_into ?? ''), county.category(c.category));
+  return visit.receipts.map((c) => {
+    const [what, end] = [plainWords(county.category(c.category), c.category), endOf(c) && endOf(visit.secondOf(c) ?? c)];
+    return {
+      id: c.id,
+      title: end || what,
+      state: `${say('kiosk.yours')} ${end ? what : stateOf(visit, c)}`,
+      alarm: visit.waits(c) ? visit.shownOf(c) : undefined,
+      sounds: false,
+      to: { at: 'call', id: c.id },
+    };
+  });
 }
 
 /** Incidents that only the police may see are left out. */

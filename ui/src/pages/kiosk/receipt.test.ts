@@ -48,7 +48,7 @@ describe('the headline of a receipt', () => {
       const h = headlineOf(open({ coming: 1, responders: [{ ...p, role: 'officer', name: '王强' }] }), undefined, fire, false, now);
       return `${h.officer} ${h.more}${h.coming}`;
     };
-    expect([{ step: 'accepted' } as const, due(4), { step: 'on_scene' } as const].map(officer)).toEqual(['民警 王强 已签收，还没出发', '民警 王强 在路上，约 4 分钟到', '民警 王强 到了']);
+    expect([{ step: 'accepted' } as const, due(4), { step: 'on_scene' } as const].map(officer)).toEqual(['民警 王强 答应去，还没出发', '民警 王强 在路上，约 4 分钟到', '民警 王强 到了']);
   });
 
   const villagers = (...responders: Responder[]): string => {
