@@ -75,7 +75,8 @@ export function matches(typed: string, all: Named[], grids: Grids): Named[] {
     sure ? [sure] : [],
     mentioned(text, all).sort((a, b) => b.name.length - a.name.length),
     all.filter((n) => forms(n).some((f) => f.startsWith(text))).sort((a, b) => a.name.length - b.name.length),
-    all.filter((n) => text.includes(shortName(n)) || forms(n).some((f) => f.includes(text))),
+    // 辛屯南桥 does not mean 辛屯村: one slip would trade the bridge for the whole village.
+    all.filter((n) => (text.includes(shortName(n)) && !sure?.name.includes(shortName(n))) || forms(n).some((f) => f.includes(text))),
   ];
   return [...new Set(ranked.flat())].slice(0, maxMatches);
 }

@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Candidate, Shown, Support } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { maySettle, settle, unansweredCall } from '../../lib/desk/support';
+  import { callerAt, maySettle, settle, unansweredCall } from '../../lib/desk/support';
   import { nameIn } from '../../lib/duty/checkin';
   import { pointOf } from '../../lib/geo/geo';
   import { ageOf, clock } from '../../lib/time/clock.svelte';
   import LastPosition from '../../parts/LastPosition.svelte';
   import Written from '../../parts/Written.svelte';
+  import { contains, shapeOf } from '../../team/shapes';
   import { ageWords } from '../../words/phrases';
   import { arrivalWords } from '../../words/positions';
   import { roleName } from '../../words/roles.svelte';
@@ -21,7 +22,8 @@
 
   const person = $derived(desk.county.nameOf(call.by, call.name ?? nameIn(i, call.by)));
   const number = $derived(call.phone ?? desk.county.person(call.by)?.phone);
-  const sector = $derived(i.team?.sectors?.find((s) => s.searchers?.includes(call.by)));
+  const at = $derived(callerAt(desk.county, call));
+  const sector = $derived(at && i.team?.sectors?.find((s) => contains(shapeOf(s.outline), at)));
   const label = $derived(say(call.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person }));
   const helpers = $derived((call.responders ?? []).map((r) => `${r.name ?? roleName(r.role ?? 'volunteer')} ${arrivalWords({ ...r, leads: false, searches: false }, clock.now)}`));
   /** Somebody who is sent with one touch goes to the latest call that has nobody. */

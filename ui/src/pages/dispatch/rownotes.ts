@@ -73,11 +73,12 @@ export function lacksOf(desk: Desk, i: Shown, { merged, stuck }: Context): strin
   const letters = open && unattended(i, desk.session.person?.id ?? '');
   const grave = open && !isHidden(desk, i) ? forPostOf(i, desk.county).filter((a) => a.telling) : [];
   return said(
+    i.found_said && say(i.cancel_reason === 'found' ? 'desk.found.said' : 'kind.found_reported'),
     open && callsOf(desk, i).length === 0 && lackOfPeople(desk, i),
     open && waitsFor(desk, i, stuck),
     ...grave.map((a) => a.answer),
     i.unconfirmed && say('unconfirmed'),
-    i.found_said ? say(i.cancel_reason === 'found' ? 'desk.found.said' : 'kind.found_reported') : i.cancel_asked && say('kind.cancel_requested'),
+    !i.found_said && i.cancel_asked && say('kind.cancel_requested'),
     i.unattended ? say(`unattended.${i.unattended}`) : open && i.supervision && say('kind.supervised'),
     i.mediator_asked && say('work.mediator.tag'),
     isComplainedOf(i) && say('rating.unsatisfied'),
