@@ -10,6 +10,7 @@ import { skipTo } from './receipt.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
+import { places, sectorOutline } from './worst.js';
 
 const touch = (within, name) => within.getByRole('button', { name, exact: true }).click();
 const reads = (within, words) => within.getByText(words).first().waitFor();
@@ -84,6 +85,9 @@ inSmallCounty((seats) => {
     await li.getByRole('button', { name: /^接警/ }).click();
     const call = li.getByRole('dialog');
     await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
+    await call.getByRole('combobox', { name: /^地点/ }).fill('辛屯南桥');
+    for (const key of ['ArrowDown', 'Enter']) await li.keyboard.press(key);
+    await reads(call, '定在：辛屯南桥');
     await sayWhere(call, '辛屯村');
     await call.getByLabel(/^回电号码/).fill('138 0000 0002');
     await call.getByLabel(/^情况/).fill('我闺女在村西头被人带上三轮车了');
@@ -124,6 +128,7 @@ inSmallCounty((seats) => {
     await more(wang, '找到了');
     await touch(wang, '是，找到了');
     await reads(zhang, '请继续找：有人说找到了');
+    await reads(rows(li), /^\s*现场说找到了.*还缺/);
     await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
     await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
     await li.getByRole('dialog').getByRole('button', { name: /^确认，结束搜寻/ }).click();
@@ -171,5 +176,26 @@ inSmallCounty((seats) => {
     await touch(desk.getByRole('dialog'), '确定');
     await reads(rows(desk).filter({ hasText: '有人病了伤了' }), '无人应答');
     await until(async () => (await colleague.get(`/v1/incidents/${incident}`)).waves.some((w) => w.named));
+  });
+
+  test('a call for support is placed where the caller is, whichever sector is hers', { timeout: 120_000 }, async () => {
+    const [colleague, lin] = [await seats.county.as('disp-zhao'), await seats.county.as('vol-lin')];
+    const { incident } = await colleague.post('/v1/alerts', { category: 'abduction', place: xinzhuang });
+    const events = `/v1/incidents/${incident}/events`;
+    await lin.post(events, { kind: 'accepted' });
+    await colleague.post(events, { kind: 'sectors_drawn', outlines: [sectorOutline(4)] });
+    const { team } = await colleague.get(`/v1/incidents/${incident}`);
+    await lin.post(events, { kind: 'sector_marked', sector: team.sectors[0].id, step: 'taken' });
+    await lin.post(events, { kind: 'support_requested', place: north(0.5) });
+    const desk = await seats.desk('township-qi');
+    await select(desk, /林晓 请求支援/);
+    const call = desk.getByRole('region', { name: '林晓 请求支援' });
+    await reads(call, /北.*500 米/);
+    await touch(call, '已处理');
+    await gone(call);
+    const zhou = await seats.county.as('grid-zhou');
+    await zhou.post(events, { kind: 'accepted' });
+    await zhou.post(events, { kind: 'support_requested', place: places['vol-lin'] });
+    await reads(desk.getByRole('region', { name: '周敏 请求支援' }), '在 1 号片');
   });
 }, ['zhangyong']);

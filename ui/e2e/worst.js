@@ -54,7 +54,7 @@ function outlineOf(corners) {
   return String.fromCharCode(...steps.map((s, k) => (s - (steps[k - 2] ?? 0)) * 2).flatMap((v) => chunks(v < 0 ? ~v : v)));
 }
 
-function sectorOutline(k) {
+export function sectorOutline(k) {
   const [x, y] = [k % 3, Math.floor(k / 3)];
   return outlineOf([inBlock(x, y), inBlock(x + 1, y), inBlock(x + 1, y + 1), inBlock(x, y + 1)]);
 }
