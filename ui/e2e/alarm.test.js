@@ -126,6 +126,7 @@ inCounty(stations, (here) => {
     await shot(patrol, 'patrol-on-scene');
     // After a reload the page still shows the person's last step, because the station stores it.
     await patrol.reload();
+    await patrol.getByRole('button', { name: '返回' }).click();
     await mine.getByText('已到场').waitFor();
     await patrol.context().close();
   });

@@ -159,7 +159,7 @@ inSmallCounty((seats) => {
     await seats.county.enter(cutOff, 'xinzhuang', '/patrol', 'vol-lin');
     await cutOff.getByRole('main').getByRole('button', { name: /火/ }).click();
     await seats.county.kill('hancun-post');
-    await cutOff.getByText('本站联系不上其他站点').waitFor({ timeout: 60_000 });
+    await cutOff.getByText('现在连不上派出所，只能叫到村里人').waitFor({ timeout: 60_000 });
     await callsInVain(cutOff);
     await shot(cutOff, 'support-cut-off');
   });

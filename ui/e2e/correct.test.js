@@ -65,6 +65,7 @@ inSmallCounty((seats) => {
     await lin.routeWebSocket('**/v1/live', (socket) => socket.connectToServer().onMessage((frame) => socket.send(frame.replaceAll(time, later))));
     await lin.reload();
     await onDuty(lin);
+    await lin.getByRole('button', { name: '返回' }).click();
     await lin.getByRole('button', { name: /韩村集市/ }).first().waitFor();
     assert.equal(await lin.getByText('调度台更正了').count(), 0);
 

@@ -122,6 +122,17 @@ inSmallCounty((seats) => {
     await assertFrame(wang, 'phone', [button(wang, '我去支援'), messagesOf(wang).getByRole('textbox')]);
     await shot(wang, 'leader-messages');
     await wang.context().close();
+
+    // The caller's search stays open across a reload, and her call leaves the description in view.
+    const lin = await phoneOf('vol-lin');
+    await matter(lin, /疑似拐骗/).click();
+    await button(lin, '收到').click();
+    await lin.reload();
+    await lin.getByRole('heading', { level: 1, name: /疑似拐骗/ }).click();
+    await lin.setViewportSize(largeText);
+    await assertFrame(lin, 'phone', [button(lin, '没事了'), lin.getByText('还没有人应答'), lin.getByText(description), lin.getByText(/^最后看到/), lin.getByText('您在找 5 号片')]);
+    await shot(lin, 'caller');
+    await lin.context().close();
   });
 
   test('a quarrel has its card, a box for notes and one next step in view', async () => {

@@ -4,6 +4,7 @@ import { before, beforeEach, test } from 'node:test';
 import { untouched } from './chromium.js';
 import { underName } from './firstpage.js';
 import { bar, choose } from './front.js';
+import { assertFrame } from './inview.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -85,6 +86,15 @@ inSmallCounty((seats) => {
     await shot(wang, 'order-words');
     await button(wang, '我去').click();
     await task('屋里有煤气罐').waitFor();
+
+    // When he is done, his next step is to say what he found.
+    for (const step of ['出发', '到了', '办完了', '反馈情况']) await button(wang, step).click();
+    await wang.getByLabel('做了什么、看到什么').fill('火已扑灭');
+    await wang.getByRole('dialog').locator('[type=submit]').click();
+    await button(wang, '反馈情况').waitFor({ state: 'detached' });
+    await wang.reload();
+    await button(wang, '我再去一趟').waitFor();
+    assert.equal(await button(wang, '反馈情况').count(), 0);
     await callOff(fire);
 
     await raise('domestic_violence', { note: '丈夫打我，拿着刀' });
@@ -94,6 +104,8 @@ inSmallCounty((seats) => {
     await button(wang, '我去').click();
     await Promise.all([opened, task('拿着刀').waitFor()]);
     await shot(wang, 'order-sealed');
+    await Promise.all([wang.waitForRequest(/\/v1\/incidents\/[^/]+$/), wang.reload()]);
+    await task('拿着刀').waitFor();
     await wang.context().close();
   });
 
@@ -148,6 +160,11 @@ inSmallCounty((seats) => {
     const third = await raise('fire');
     await alarm(phone, /火/).getByText('您还有一件没办完').waitFor();
     await shot(phone, 'order-second');
+    const usual = phone.viewportSize();
+    await phone.setViewportSize({ width: 277, height: 492 });
+    await shot(phone, 'order-second-large-text');
+    await assertFrame(phone, 'phone', [/^拨打119/, /不要进入火场/].map((words) => alarm(phone, /火/).getByText(words)));
+    await phone.setViewportSize(usual);
     await callOff(third);
     await phone.getByRole('alert').getByText('手上这件请继续').waitFor();
     await button(phone, '到了').click({ trial: true });

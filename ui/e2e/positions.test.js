@@ -68,6 +68,7 @@ inSmallCounty((seats) => {
     await minutes('骑车', '7');
     await shot(phone, 'positions-travel');
 
+    await press(phone, '返回');
     await phone.reload();
     await onDuty(phone);
     await phone.context().setGeolocation(north(1.5, 20));

@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { beginReport, matter } from './firstpage.js';
+import { beginReport } from './firstpage.js';
 import { more } from './phone.js';
 import { shot } from './shots.js';
 
@@ -213,7 +213,6 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.getByRole('dialog').waitFor({ state: 'detached' });
   assert.equal(await (await openForm()).inputValue(), words);
   await wang.reload();
-  await matter(wang, /走失人员/).click();
   assert.equal(await (await openForm()).inputValue(), words);
   await wang.getByRole('button', { name: '发送线索' }).click();
   await wang.getByText('民警和调度台会看到').waitFor();

@@ -75,7 +75,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await button(zhou, '我来办').click();
   await headline(ren, '周敏接了');
   await card(zhou).getByText('楼上又漏水了').waitFor();
-  await card(zhou).getByText('反映人没有同意打电话').waitFor();
+  await card(zhou).getByText('反映人没有给您留电话').waitFor();
   await zhou.getByPlaceholder('反映人看不到').waitFor();
 
   await button(ren, '回首页').click();

@@ -68,7 +68,6 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   await hear(thread(zhou));
   await composer(zhou).getByRole('textbox').fill('桥头那盏，我去看');
   await zhou.reload(); // what was typed is kept
-  await zhou.getByRole('button', { name: /公共设施/ }).first().click();
   assert.equal(await composer(zhou).getByRole('textbox').inputValue(), '桥头那盏，我去看');
   await speak(composer(zhou));
   await composer(zhou).getByRole('button', { name: '发送' }).click();

@@ -9,8 +9,7 @@
 
   // The bar for a lost connection. Short interruptions show nothing, nor does a station that stands in for another.
   // wifi: the page has room for advice on the village's Wi-Fi; an alarm's has not.
-  // alone: the page's own words for a station that cannot reach the police.
-  const { desk, wifi = false, alone: aloneWords }: { desk: Desk; wifi?: boolean; alone?: string } = $props();
+  const { desk, wifi = false }: { desk: Desk; wifi?: boolean } = $props();
   const shownAfter = 5_000;
 
   const page = $derived((clock.now, Date.now()));
@@ -35,7 +34,7 @@
   </Bar>
   {#if wifi && desk.session.way === 'card'}<VillageWifiBar {desk} />{/if}
 {:else if alone}
-  <Bar kind="stale" rank="cut"><span>{aloneWords ?? say(desk.county.cutOff ? 'link.alone.more' : 'link.no_police')}</span></Bar>
+  <Bar kind="stale" rank="cut"><span>{say(desk.county.policeCutOff ? 'link.no_police' : 'link.alone.more')}</span></Bar>
 {/if}
 
 <style>

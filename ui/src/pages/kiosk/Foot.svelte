@@ -16,7 +16,7 @@
   const news = $derived(visit.front.at === 'home' && !page.empty);
 </script>
 
-<LinkBar {desk} alone={say(desk.county.policeCutOff ? 'kiosk.cut' : 'link.alone.more')} />
+<LinkBar {desk} />
 <MuteBar sound={desk.sound} mutable={false} />
 <Ongoing {desk} {visit} />
 {#if desk.trouble && desk.feed.state === 'up'}<Bar kind="stale" rank="cut" role="alert"><span>{say('app.trouble', { why: desk.trouble })}</span></Bar>{/if}

@@ -163,7 +163,7 @@
       {#if i}
         <div class="card map">
           <CountyMap county={desk.county} incidents={[i]} selected={f.incident} me={placeOf(desk)} route={route.words} line={route.line} near still select={() => undefined} />
-          <button type="button" class="over" aria-label={say('patrol.alarm.look')} onclick={showIncident}></button>
+          <button type="button" class="over" aria-label={say('patrol.alarm.look')} onclick={showIncident}><span>{say('patrol.alarm.look')} ›</span></button>
         </div>
       {/if}
       <DoDont {card} />
@@ -296,7 +296,6 @@
     bottom: 0;
     left: 0;
     width: 100%;
-    background: transparent;
   }
   footer {
     flex: none;
@@ -319,6 +318,14 @@
   .pair button {
     min-height: 52px;
     padding: 4px;
+  }
+  @media (min-height: 601px) {
+    .over {
+      background: transparent;
+    }
+    .over span {
+      display: none;
+    }
   }
   @media (max-height: 700px) {
     .g1 {
@@ -350,6 +357,19 @@
     }
     .pair button {
       min-height: 44px;
+    }
+  }
+  /* The map is a button, and all lists follow what not to do. */
+  @media (max-height: 600px) {
+    .map {
+      flex: 0 0 44px;
+    }
+    .told {
+      padding: 6px 10px;
+    }
+    .body > :global(.nearby),
+    .body > :global(ul) {
+      order: 1;
     }
   }
 </style>

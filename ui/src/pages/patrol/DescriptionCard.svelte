@@ -102,7 +102,10 @@
     }
   }
   @media (max-height: 600px) {
-    .whom:not(.card) .first {
+    .card {
+      padding: 6px 10px;
+    }
+    .first {
       font-size: 17px;
     }
   }

@@ -40,7 +40,9 @@
   const done = $derived(department ? [...desk.county.incidents.values()].filter((i) => i.mine?.raised && isClosed(i)) : []);
   const listed = $derived([...incidents, ...[...done].sort((a, b) => b.raised_at.localeCompare(a.raised_at)).slice(0, mostAsked)]);
 
-  const ended = $derived(due.list.filter((t, k) => due.list.findIndex((o) => o.incident === t.incident) === k && !listed.some((i) => i.id === t.incident)));
+  /** Checking the work and ringing the reporter are not for whoever did the work. */
+  const tasks = $derived(due.list.filter((t) => t.task !== 'verify' && t.task !== 'follow_up'));
+  const ended = $derived(tasks.filter((t, k) => tasks.findIndex((o) => o.incident === t.incident) === k && !listed.some((i) => i.id === t.incident)));
   const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.mine?.step ?? ''}${i.steps?.length ?? 0}${i.conversations?.map((c) => c.visit).join() ?? ''}`).join());
 
   $effect(() => {
@@ -64,7 +66,7 @@
       {#if desk.own.duty}<OwnPosition own={desk.own} />{:else}<p class="quiet">{say('phone.duty.off')}</p>{/if}
       <RestLine {desk} />
     {/if}
-    <IncidentList {desk} incidents={listed} tasks={due.list} {ended} {select} />
+    <IncidentList {desk} incidents={listed} {tasks} {ended} {select} />
     <Reviews {desk} />
     <BulletinButton {desk} open={() => open('bulletin')} />
     {#if mapped}<Colleagues {desk} {names} />{/if}

@@ -91,6 +91,7 @@
   {:else}
     <div class="steps" class:wide>
       <StepBar>
+        {#if task.owesWord}<button type="button" class="act big" onclick={() => (task.sheet = 'word')}>{say('patrol.word')}</button>{/if}
         {#if !task.over && inVillage}<VillageSteps {task} />
         {:else if !task.over && task.answers}<OwnSteps {task} />
         {:else if !isClosed(i)}

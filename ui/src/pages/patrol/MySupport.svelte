@@ -36,7 +36,7 @@
     if (sent) return unsent ? 'support.sending' : 'patrol.support.sent';
     if (called?.settled_by) return called.settled_by === me ? 'support.settled.own' : 'support.settled.desk';
     if (called?.missed) return called.fine ? 'checkin.called.fine' : 'checkin.called';
-    return 'patrol.support.sent';
+    return called?.responders?.length ? 'phone.support.comes' : 'patrol.support.sent';
   }
 
   function fine(): void {
@@ -50,7 +50,6 @@
     <strong>{say(title())}</strong>
     {#if unheard}<CallLink number="110" label="desk.responder.call" large />{/if}
     {#if called?.responders?.length}
-      <p>{say('phone.support.comes')}</p>
       <Responders people={called.responders} />
     {:else if open && !unheard && !unsent}
       <p class="quiet">{say('phone.support.waits')}</p>
@@ -62,7 +61,7 @@
         <p class="ask">{say('support.fine.ask')}</p>
         <button type="button" onclick={fine}>{say('support.fine.yes')}</button>
         <button type="button" class="plain" onclick={() => (asking = false)}>{say('support.fine.no')}</button>
-      {:else}<button type="button" onclick={() => (asking = true)}>{say('support.fine')}</button>{/if}
+      {:else}<button type="button" class="fine" onclick={() => (asking = true)}>{say('support.fine')}</button>{/if}
     {/if}
   </section>
 {/if}
@@ -70,8 +69,16 @@
 <style>
   section {
     display: grid;
-    gap: 6px;
-    padding: 14px;
+    grid-template-columns: 1fr auto;
+    align-items: center;
+    gap: 4px 0;
+    padding: 6px 12px;
+  }
+  section > :global(:not(strong)) {
+    grid-column: 1 / -1;
+  }
+  section > .fine {
+    grid-area: 1 / 2;
   }
   .ask {
     min-height: 48px;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { framed } from '../../lib/browser/framed';
   import { walksOf } from '../../lib/desk/covered.svelte';
-  import { isComing, sentSteps } from '../../lib/duty/ownactions';
+  import { isComing, sentSteps, sentTo } from '../../lib/duty/ownactions';
   import { may } from '../../lib/incident/decisions';
   import { attentionOf } from '../../lib/talk/channel.svelte';
   import { clock } from '../../lib/time/clock.svelte';
@@ -26,10 +26,11 @@
   const last = $derived(task.searching ? undefined : sentSteps(desk, i).pop());
   const undoLeft = $derived((clock.now, last && under ? Math.max(0, Math.ceil((last.made + undoFor - Date.now()) / 1000)) : 0));
   const reports = $derived(task.works && (Boolean(heldFor(desk, i.id)) || (under && settles(desk, i)) || (step === 'on_scene' && !i.claimed)));
+  const calls = $derived(sentTo(desk, i.id, ['support_requested']).length);
 
-  // The thanks for a clue last until the next step.
+  // The thanks for a clue last until the next step or call for support.
   $effect(() => {
-    if (searcher.undoable) task.thanked = false;
+    if (searcher.undoable || calls) task.thanked = false;
   });
 
   /** Goes back one step; from the first step the person is released. */

@@ -8,7 +8,9 @@
 </script>
 
 <script lang="ts">
+  import { untrack } from 'svelte';
   import type { Shown } from '../../lib/api/api';
+  import { tab } from '../../lib/browser/storage';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
@@ -42,6 +44,7 @@
   const shortScreen = 560;
   /** Tasks of so many days are asked for: enough to tell what can wait. */
   const daysAhead = 90;
+  const storedAs = 'hive.patrol.opened';
 
   /** Kept here, so that the list is in order at once on the way back from an incident. */
   const due = $derived(new Due(desk.client, true, daysAhead));
@@ -92,6 +95,18 @@
     if (!over || over.ended.into) return false;
     const { incident } = over.ended;
     return (chosen && chosen.id !== incident && onScreen(chosen)) || pageDesks.desks.some((d) => underWay(d, incident).length > 0);
+  });
+
+  // What was open before a reload opens again, once its category says whether the reading is recorded.
+  let before = tab.read(storedAs);
+  $effect(() => {
+    const own = (id: string): string => `${desk.session.person?.id ?? ''}/${id}`;
+    const i = before && !chosenID ? open.find((o) => own(o.id) === before) : undefined;
+    if (i && desk.county.incidents.has(i.id) && desk.county.category(i.category)) untrack(() => choose(i.id));
+    if (chosenID) {
+      before = null;
+      tab.write(storedAs, own(chosenID));
+    } else if (!before) tab.drop(storedAs);
   });
 
   // Whoever raised an alarm is not asked whether he comes, unless he is sent.

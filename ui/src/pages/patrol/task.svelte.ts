@@ -2,7 +2,8 @@ import { answersProposal } from '../../bulletin/who';
 import type { Shown, Step } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { callerAt, callFor } from '../../lib/desk/support';
-import { isComing, ownStep } from '../../lib/duty/ownactions';
+import { isComing, ownStep, sentTo } from '../../lib/duty/ownactions';
+import { isClosed } from '../../lib/incident/closed';
 import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/incident/participation';
 import { openReferrals } from '../../lib/incident/village';
 import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
@@ -67,6 +68,13 @@ export class Task {
     const { incident: i, part, category } = this;
     const inHand = part.assigned || ((Boolean(i.offered) || this.took) && isCommitted(part));
     return category !== undefined && !category.alarm && inHand && !answersProposal(i);
+  });
+  /** Police who were there and are done tell the desk what they found: it closes the incident upon their word. */
+  readonly owesWord = $derived.by(() => {
+    const { desk, incident: i, me } = this;
+    const did = (kind: 'on_scene' | 'feedback'): boolean =>
+      sentTo(desk, i.id, [kind]).some((s) => s.state !== 'refused') || Boolean(i.timeline?.some((l) => l.kind === kind && l.by === me));
+    return this.names && Boolean(i.timeline) && !this.works && !isClosed(i) && (this.over || this.step === 'released') && did('on_scene') && !did('feedback');
   });
   /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer, unless he is sent. */
   readonly answers = $derived.by(() => {

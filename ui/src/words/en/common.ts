@@ -58,7 +58,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'link.connecting': 'Connecting',
   'link.down': 'Not connected',
   'link.alone.more': 'This station reaches no other, so a report may not get out for now. In danger call 110.',
-  'link.no_police': 'This station cannot reach the police. In danger, ring 110.',
+  'link.no_police': 'The police are out of reach; only the village hears. Call 110.',
   'link.lost': 'No connection since {time}; what you see may be out of date',
   'link.lost.more': 'Reconnecting without end; what you raise is kept here and sent by itself.',
   'link.retry': 'Reconnect now',

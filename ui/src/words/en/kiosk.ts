@@ -123,5 +123,4 @@ export const enKiosk = {
   'kiosk.others.nearby': 'and {n} more nearby',
   'asks.skip': 'Skip',
   'asks.again': 'Change: {answer}',
-  'kiosk.cut': 'The police are out of reach; only the village hears. Call 110.',
 } as const;

@@ -63,7 +63,7 @@ export const enTalk: Record<keyof typeof zhTalk, string> = {
   'talk.ring.withdraw': 'Do not ring me',
   'talk.ring.given': 'You may ring me',
   'talk.ring.withdrawn': 'Please do not ring me',
-  'talk.ring.not': 'The reporter has not agreed to be rung',
+  'talk.ring.not': 'The reporter left you no number',
   'talk.ring.lost': 'The number was lost. Ask the reporter for it again.',
   'talk.verdict.words': 'Anything to add (optional)',
   'talk.verdict.readers': 'The township and follow-up callers read it',

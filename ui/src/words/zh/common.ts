@@ -57,7 +57,7 @@ export const zhCommon = {
   'link.connecting': '连接中',
   'link.down': '未连接',
   'link.alone.more': '本站联系不上其他站点，上报后外面可能暂时收不到。有危险请打 110。',
-  'link.no_police': '本站联系不上派出所。有危险请打 110。',
+  'link.no_police': '现在连不上派出所，只能叫到村里人。急事请打 110',
   'link.lost': '连接中断 {time} 起，数据可能过时',
   'link.lost.more': '正在不断重连；此时上报会保存在本机并自动发送。',
   'link.retry': '立即重连',

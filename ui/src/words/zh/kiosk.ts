@@ -124,5 +124,4 @@ export const zhKiosk = {
   'kiosk.others.nearby': '附近还有 {n} 件急事',
   'asks.skip': '跳过',
   'asks.again': '重选：{answer}',
-  'kiosk.cut': '现在连不上派出所，只能叫到村里人。急事请打 110',
 } as const;

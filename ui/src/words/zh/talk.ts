@@ -62,7 +62,7 @@ export const zhTalk = {
   'talk.ring.withdraw': '不要打了',
   'talk.ring.given': '可以打电话',
   'talk.ring.withdrawn': '不要打电话了',
-  'talk.ring.not': '反映人没有同意打电话',
+  'talk.ring.not': '反映人没有给您留电话',
   'talk.ring.lost': '号码没有存下来，请反映人再留一次',
   'talk.verdict.words': '还想说一句（可不填）',
   'talk.verdict.readers': '乡镇和回访的人会看到',
