@@ -153,6 +153,10 @@ inSmallCounty((seats) => {
     await callOff(first);
     await phone.getByText('请回吧').waitFor();
     await raise('emergency');
+    const usual = phone.viewportSize();
+    await phone.setViewportSize({ width: 277, height: 492 });
+    await assertFrame(phone, 'phone', [phone.getByRole('alertdialog').getByText('看地图')]);
+    await shot(phone, 'order-large-text');
     await button(phone.getByRole('alertdialog'), '我去').click();
     await button(phone, '出发').click();
     await button(phone, '到了').waitFor();
@@ -160,9 +164,6 @@ inSmallCounty((seats) => {
     const third = await raise('fire');
     await alarm(phone, /火/).getByText('您还有一件没办完').waitFor();
     await shot(phone, 'order-second');
-    const usual = phone.viewportSize();
-    await phone.setViewportSize({ width: 277, height: 492 });
-    await shot(phone, 'order-second-large-text');
     await assertFrame(phone, 'phone', [/^拨打119/, /不要进入火场/].map((words) => alarm(phone, /火/).getByText(words)));
     await phone.setViewportSize(usual);
     await callOff(third);
