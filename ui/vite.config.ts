@@ -8,7 +8,6 @@ import { firstViews } from './scripts/chunks.js';
 import { completePages } from './scripts/html.js';
 import { generated, moduleOf, pagesIn } from './scripts/pages.js';
 import { wordsOfChunks } from './scripts/words.js';
-import { zh } from './src/words/zh';
 
 const pages = pagesIn('.');
 const entries = Object.fromEntries(pages.map((page) => [page.entry, resolve(page.file)]));
@@ -37,7 +36,7 @@ function pageList(): Plugin {
 }
 
 export default defineConfig({
-  plugins: [svelte(), withoutWhere(), pageList(), wordsOfChunks(zh), completePages()],
+  plugins: [svelte(), withoutWhere(), pageList(), wordsOfChunks(), completePages()],
   build: {
     target: oldest,
     cssTarget: oldest,

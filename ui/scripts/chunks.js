@@ -30,5 +30,5 @@ export function firstViews(entries) {
     pages ??= Object.fromEntries(Object.entries(entries).map(([page, file]) => [page, modulesOf(file)]));
     return chunkOf(id, pages);
   }
-  return { name, includeDependenciesRecursively: false };
+  return { name, debugName: 'first views', includeDependenciesRecursively: false };
 }

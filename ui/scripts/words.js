@@ -1,5 +1,7 @@
 // Gives each chunk of the build the Chinese texts that its code names, in place of the whole catalogue. A key can only
 // come from code that is loaded, so its text is always there. English is one file, fetched on request.
+import { resolve } from 'node:path';
+import { runnerImport } from 'vite';
 
 const escaped = (text) => text.replace(/[^\w]/g, '\\$&');
 
@@ -47,10 +49,10 @@ export function keysIn(tree, keys) {
 
 const isCatalogue = (id) => /\/src\/words\/(zh|en)(\.ts$|\/)/.test(id);
 
-/** The plugin. catalogue is the whole of src/words/zh.ts. */
-export function wordsOfChunks(catalogue) {
+export function wordsOfChunks() {
   const texts = 'self.hiveWords = self.hiveWords || {}';
   const named = new Map();
+  let catalogue;
 
   function keysOf(context, chunk) {
     const inModule = ([id, { code }]) => {
@@ -69,7 +71,10 @@ export function wordsOfChunks(catalogue) {
     name: 'words-of-chunks',
     apply: 'build',
     enforce: 'pre',
-    renderStart: () => named.clear(),
+    async renderStart() {
+      named.clear();
+      catalogue = (await runnerImport(resolve('src/words/zh.ts'))).module.zh;
+    },
     load: (id) => (id.endsWith('/src/words/zh.ts') ? `export const zh = (${texts});` : undefined),
     renderChunk(code, chunk, _, { chunks }) {
       const imported = chunk.imports.map((file) => keysOf(this, chunks[file]));
