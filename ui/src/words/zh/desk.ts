@@ -31,7 +31,7 @@ export const desk = {
   'desk.lacks': '还缺',
   'desk.lacks.police': '{n} 名民警',
   'desk.lacks.role': '{n} 名{who}',
-  'desk.lacks.skill': '{n} 个会{who}的',
+  'desk.lacks.skill': '{who} {n}',
   'desk.lacks.heads': '{n} 人',
   'desk.lacks.more': '另 {n} 人',
   'desk.lacks.mediator': '一位调解员',
