@@ -88,6 +88,7 @@ func notRun() map[quote]string {
 		{page: "disk", words: "clevis-tpm2"}:              "It needs a TPM, an encrypted disk and a kernel of its own.",
 		{page: "disk", words: "THUMBPRINT"}:               "It needs an encrypted disk and a kernel of its own.",
 		{page: "figures", words: "LongIncident"}:          benchmark,
+		{page: "figures", words: "firstvisit.test.js"}:    "It runs in a source checkout, where make test runs it too.",
 		{page: "figures", words: "TestAPhoneInALarge"}:    benchmark,
 		{page: "figures", words: "BenchmarkPeople"}:       benchmark,
 		{page: "figures", words: "-bench Push"}:           benchmark,
