@@ -1,5 +1,6 @@
 import type { Category, RaiseBody } from '../../lib/api/api';
 import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
+import { chosen, say } from '../../words/words.svelte';
 import type { Reported } from './reported.svelte';
 import { lacksPlace, whereQuestion } from './whereabouts';
 
@@ -20,7 +21,7 @@ export const isErrand = (view: Step | Errand): view is Errand => errands.some((e
 const [soughtQuestion, travelQuestion] = ['person', 'walks'];
 
 /** Whether this is the shipped question for vehicle, colour and way, of which the buttons have left only the vehicle's looks. */
-export const asksLooksOnly = (r: Reported, q: Question): boolean => q.name.zh === '什么交通工具，什么颜色，往哪边走' && Boolean(r.way.travel);
+export const asksLooksOnly = (r: Reported, q: Question): boolean => q.name[chosen.language] === say('receipt.vehicle.shipped') && Boolean(r.way.travel);
 
 export const stepOf = (question: string): Step => `ask.${question}`;
 

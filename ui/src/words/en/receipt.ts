@@ -34,6 +34,7 @@ export const enReceipt: Record<keyof typeof zhReceipt, string> = {
   'receipt.heading': 'Which way did they go?',
   'receipt.towards': 'to {place}',
   'receipt.vehicle': 'What did the vehicle look like?',
+  'receipt.vehicle.shipped': 'What vehicle, what colour, which way',
   'receipt.words': 'What happened?',
   'receipt.phone': 'A number to ring you back?',
   'receipt.skip': 'Skip',

@@ -33,6 +33,7 @@ export const zhReceipt = {
   'receipt.heading': '往哪边走了？',
   'receipt.towards': '往{place}',
   'receipt.vehicle': '车是什么样的？',
+  'receipt.vehicle.shipped': '什么交通工具，什么颜色，往哪边走',
   'receipt.words': '是怎么回事？',
   'receipt.phone': '留个电话，方便回电？',
   'receipt.skip': '跳过',
