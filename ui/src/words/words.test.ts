@@ -34,8 +34,8 @@ describe('catalogue', () => {
 
   it('is the only place with visible text: no Chinese in markup or code', () => {
     // Numerals of grades are shapes; the story, the gallery's people the pinyin table and a village's suffix are data, as is what
-    // stations send for missing texts; tab titles are in the pages' HTML. A tile knows where a Chinese phrase ends.
-    const allowed = ['GradeMark.svelte', 'map/incidents.ts', 'story.svelte.ts', 'samples.ts', 'initials.ts', 'places.ts', 'texts.ts', 'kiosk/Tile.svelte'];
+    // stations send for missing texts; tab titles are in the pages' HTML.
+    const allowed = ['GradeMark.svelte', 'map/incidents.ts', 'story.svelte.ts', 'samples.ts', 'initials.ts', 'places.ts', 'texts.ts'];
     for (const [file, text] of Object.entries(sources)) {
       if (allowed.some((a) => file.endsWith(a))) continue;
       const code = text.replace(/\/\/.*|\/\*[\s\S]*?\*\/|<!--[\s\S]*?-->/g, '');

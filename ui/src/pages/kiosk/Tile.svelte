@@ -1,12 +1,14 @@
 <script lang="ts">
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
+  import { say } from '../../words/words.svelte';
   import type { Button, Front } from './doors';
 
   // A large button for what has happened. Its drawing is red for what is urgent.
   const { button: b, go, small = false }: { button: Button; go: (to: Front) => void; small?: boolean } = $props();
 
   /** A Chinese title breaks only at the end of a phrase. */
-  const phrases = $derived(b.title.match(/[^了]*了|[^了]+/g) ?? []);
+  const end = $derived(say('tile.phrase.end'));
+  const phrases = $derived(b.title.match(new RegExp(`[^${end}]*${end}|[^${end}]+`, 'g')) ?? []);
 </script>
 
 <button type="button" class="tile" class:small onclick={() => go(b.to)}>

@@ -3,6 +3,7 @@ export const enKiosk = {
   'ease.read': 'Read it to me',
   'ease.quiet': 'Stop reading',
   'kiosk.choose': 'What has happened?',
+  'tile.phrase.end': ',',
   'door.missing': 'Missing or taken away',
   'door.violence': 'Somebody is attacked',
   'door.urgent': 'Also urgent',

@@ -4,6 +4,7 @@ export const zhKiosk = {
   'ease.on': '大字',
   'ease.read': '读给我听',
   'ease.quiet': '别读了',
+  'tile.phrase.end': '了',
   'door.missing': '人不见了 被人带走了',
   'door.violence': '有人打人',
   'door.urgent': '别的急事',
