@@ -80,6 +80,7 @@ type Scheduler struct {
 
 	start  time.Time
 	wall   time.Time // the machine's clock at the start
+	ticked bool      // the first tick is over: it has seen what the station found at its start
 	timers timers
 	relief relief
 	others []func() // see EveryTick
@@ -148,12 +149,13 @@ func (s *Scheduler) tick() {
 	s.checkLifecycles()
 	s.recordTestResults()
 	s.recordReceipts()
+	s.ticked = true
 }
 
 // SeenSince returns since when something counts that this station first sees now: for what it found at its start, the
-// recorded time.
+// recorded time. Call it only within a tick.
 func (s *Scheduler) SeenSince(at, now time.Time) time.Time {
-	if at.Before(s.wall) && now.Sub(s.start) < 2*interval {
+	if at.Before(s.wall) && !s.ticked {
 		return now.Add(-max(0, s.wall.Add(now.Sub(s.start)).Sub(at))) // a recorded time in the future counts as now
 	}
 	return now

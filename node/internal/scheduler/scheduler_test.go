@@ -22,6 +22,7 @@ type station struct {
 	leader     alerts.StationID
 	abroad     bool // it has ceased to follow the cell
 	clockError time.Duration
+	opening    time.Duration // how long the other rooms take to open, between New and Start
 }
 
 func open(t *testing.T, self alerts.StationID) *station {
@@ -50,6 +51,7 @@ func (*station) Lists(alerts.PersonID) bool      { return false }
 
 func (s *station) start() {
 	one := s.scheduler()
+	time.Sleep(s.opening)
 	one.Start()
 	s.t.Cleanup(func() { _ = one.Close() })
 }
@@ -131,19 +133,38 @@ func TestAStationThatHearsTheLeadersWaveMakesNone(t *testing.T) {
 	})
 }
 
+// A station that cannot send widens a fire, while the leader gives the same number to a call by name.
+func TestARingThatLosesItsNumberIsCalledAgainAtOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := open(t, roomtest.Box)
+		fire := s.Raise(alerts.Raised{Category: "fire"})
+		time.Sleep(firstSeen)
+		rings := s.Rules.Categories["fire"].Rings
+		s.Put(s.Event(roomtest.Box, "", fire, &alerts.WaveCalled{Number: 2, Ring: rings[1]}))
+		s.start()
+		time.Sleep(3 * interval)
+		s.Record(roomtest.Post, "", fire, &alerts.WaveCalled{Number: 2, Ring: rings[0], To: []alerts.PersonID{"aux-chen"}})
+		s.Commit()
+		if s.widened(fire, raiserDelay+2*interval) == 0 {
+			t.Error("the second ring was not called again")
+		}
+	})
+}
+
 // The post is off for the first 45 seconds of a fire.
 func TestAfterARestartAWaveCountsFromItsRecordedTime(t *testing.T) {
 	const off = 45 * time.Second
-	for name, c := range map[string]struct{ clockError, want time.Duration }{
-		"with the right time":       {0, alerts.WidenAfter},
-		"with a clock that is back": {-time.Hour, off + firstSeen}, // not an hour later
+	for name, c := range map[string]struct{ clockError, opening, want time.Duration }{
+		"with the right time":       {0, 0, alerts.WidenAfter},
+		"on a slow box":             {0, 5 * time.Second, alerts.WidenAfter},
+		"with a clock that is back": {-time.Hour, 0, off + firstSeen}, // not an hour later
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s := open(t, roomtest.Post)
 				fire := s.Raise(alerts.Raised{Category: "fire"})
 				time.Sleep(off)
-				s.clockError = c.clockError
+				s.clockError, s.opening = c.clockError, c.opening
 				s.start()
 				if got := s.widened(fire, 90*time.Second); got != c.want {
 					t.Errorf("widened after %v, want %v", got, c.want)
