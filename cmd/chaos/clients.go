@@ -228,7 +228,7 @@ func (k *desk) decide(ctx context.Context, s *station, open []shownIncident) {
 	var g sync.WaitGroup
 	for n, i := range open {
 		age := time.Since(time.Time(i.RaisedAt))
-		if k.rng.Float64() > decideOdds || i.Category == neglectedCategory && len(ringsOf(i)) < 2 {
+		if k.rng.Float64() > decideOdds || isNeglected(i) {
 			continue
 		}
 		k.n++

@@ -44,6 +44,13 @@ func (w *chaosRun) table() history.Table {
 	}
 }
 
+// isNeglected reports whether the desks must still leave an alarm alone. A provisional ring does not count: across a cut it may
+// lose its number to a call by name, and nobody calls it again for an alarm that was closed meanwhile.
+func isNeglected(i shownIncident) bool {
+	i.Waves = slices.DeleteFunc(slices.Clone(i.Waves), func(w alerts.ShownWave) bool { return w.Provisional })
+	return i.Category == neglectedCategory && len(ringsOf(i)) < 2
+}
+
 // checkNeglected checks NoSilence for the neglected alarms whose second wave is due by now, each once.
 func (w *chaosRun) checkNeglected(ctx context.Context) []history.Violation {
 	within := alerts.WidenAfter + decideStep*time.Duration(2+len(w.county.stations)) + decideMore

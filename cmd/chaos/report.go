@@ -215,7 +215,8 @@ func (w *chaosRun) report(to io.Writer) error {
 		row("slow answer", s)
 	}
 	for _, check := range slices.Sorted(maps.Keys(count)) {
-		row("BROKEN "+check, fmt.Sprint(count[check]))
+		first := slices.IndexFunc(w.broken, func(v history.Violation) bool { return v.Check == check })
+		row("BROKEN "+check, fmt.Sprintf("%d; the first: %s", count[check], w.broken[first].What))
 	}
 	if len(w.broken) > 0 {
 		return fmt.Errorf("%d promises broken; repeat the plan with: bin/chaos run --seed %d", len(w.broken), w.seed)
