@@ -23,6 +23,8 @@ const (
 	oldAfter = 24 * time.Hour
 	// maxUncertainty limits the uncertainty of a sighting's place, in metres.
 	maxUncertainty = 5_000
+	// sameScene is how far apart two reports of one departure may be, in metres: one names the lane, the other comes from the kiosk.
+	sameScene = 1_000
 	// maxSightings limits how many of the latest sightings are compared with each other; a search of several days has
 	// fewer.
 	maxSightings = 300
@@ -108,17 +110,29 @@ func (r *Rules) ChaseOf(i *Incident) *Chase {
 // person was seen there.
 func (r *Rules) sightings(i *Incident) []Sighting {
 	out := make([]Sighting, 0, len(i.Log))
-	for _, m := range r.withPublicMerged(i) {
+	reports := r.withPublicMerged(i)
+	for _, m := range reports {
 		witnessed, at := r.Categories[m.Raised.Category].Witnessed, m.Raised.Place
+		isNews := witnessed && at.Point != nil && !r.repeatsWitness(m, reports)
 		if last, said := m.lastSeen(); said {
 			out = append(out, last)
-		} else if m == i || witnessed && at.Point != nil {
+		} else if isNews || m == i && !witnessed {
 			out = append(out, Sighting{Event: m.First, Seen: true, At: *at.Point, Radius: at.Radius, Time: m.Log[0].At, Raise: true, Missed: !witnessed})
 		}
 		out = m.appendClues(out)
 	}
 	slices.SortStableFunc(out, func(a, b Sighting) int { return a.Time.Compare(b.Time) })
 	return out
+}
+
+// repeatsWitness reports whether an earlier witness has reported from the same scene as i. Then i tells of the same departure, and
+// does not say that the person is still there.
+func (r *Rules) repeatsWitness(i *Incident, reports []*Incident) bool {
+	return slices.ContainsFunc(reports, func(o *Incident) bool {
+		here, there := i.Raised.Place, o.Raised.Place
+		near := there.Point != nil && here.Point.Distance(*there.Point) <= max(sameScene, here.Radius, there.Radius)
+		return near && r.Categories[o.Raised.Category].Witnessed && o.Log[0].At.Before(i.Log[0].At)
+	})
 }
 
 func (i *Incident) appendClues(out []Sighting) []Sighting {

@@ -285,3 +285,21 @@ func TestASealedMatterMovesNoPublicRing(t *testing.T) {
 		}
 	}
 }
+
+// The mother rings eleven minutes after the witness. Her call must not pull the ring back from where the tricycle was seen since.
+func TestASecondCallFromTheSceneIsNoSighting(t *testing.T) {
+	for metres, moves := range map[float64]bool{0: false, 400: false, 3000: true} {
+		s := drivenOff(t, false)
+		gate := offFrom(scene, 1500, 90)
+		s.clock = s.clock.Add(5 * time.Minute)
+		s.saw(true, gate, 0)
+		first, second := s.now(), s.second("mother", "abduction", metres, 6*time.Minute, "villager")
+		for remains, merged := range map[*Incident]*Incident{first: second, second: first} {
+			with := *remains
+			with.MergedIncidents = []*Incident{merged}
+			if from := s.rules.ChaseOf(&with).From; (from.At != gate) != moves {
+				t.Errorf("a call from %.0f m, merged into %s: the ring is around %v", metres, remains.ID, from.At)
+			}
+		}
+	}
+}

@@ -100,7 +100,7 @@ inSmallCounty((seats) => {
     const xu = await phoneOf('vol-xu');
     await matter(xu, /疑似拐骗/).click();
     const map = xu.getByRole('region', { name: /地图/ });
-    const needed = [xu.getByText(order), button(xu, '收到'), xu.getByText(description), xu.getByText(/^最后看到/), xu.getByText('您在找 2 号片'), button(xu, '找完了，没有'), button(xu, '看到了')];
+    const needed = [xu.getByText(order), button(xu, '收到'), xu.getByText(description), xu.getByText(/^最后看到.*往南/), xu.getByText('您在找 2 号片'), button(xu, '找完了，没有'), button(xu, '看到了')];
     await assertPhone(xu, 'searcher', needed, { roomy: [map, button(xu, /分钟内报平安/)], tight: [button(xu, '看地图')] });
 
     const support = await button(xu, /^需要支援/).boundingBox();
