@@ -57,6 +57,7 @@ function waitsFor(desk: Desk, i: Shown, stuck: Stuck | undefined): string | unde
   if (isUnanswered(i)) return undefined;
   if (desk.county.category(i.category)?.alarm && !i.waves?.length) return say('same.uncalled');
   if (stuck) return say(`desk.stuck.${stuck}`);
+  if (i.claimed && i.assigned?.length && !hasAlarm(i)) return say('desk.queue.claimed');
   if (why) return say('work.came_up', { why: levelReason(why) });
   if (i.coming && isUntaken(i)) return say('desk.queue.reported');
   if (isHandedUp(i) && !handlersOf(desk, i)) return say('desk.queue.up');

@@ -21,7 +21,9 @@ export const isWithDepartment = (i: Shown): boolean => (i.departments ?? []).som
 
 /** aside: it is not the desk's to find people. */
 export function shortfallOf(i: Shown, candidates: Candidates | undefined, aside: boolean): Shortfall {
-  if (aside || (isWithDepartment(i) && !i.alarm.open)) return { needs: [], outOfReach: [], heads: 0, mediator: false };
+  const done = Boolean(i.claimed) && !closingLacks(i).length;
+  const needsNobody = !i.alarm.open && (isWithDepartment(i) || done);
+  if (aside || needsNobody) return { needs: [], outOfReach: [], heads: 0, mediator: false };
   const outOfReach = i.alarm.open ? (candidates?.out_of_reach ?? []) : [];
   const heads = Math.max(0, i.wanted - i.coming);
   const needs = pressing(i.uptake ? (i.unfilled ?? []) : (candidates?.lacks ?? []), outOfReach);

@@ -98,6 +98,10 @@
     text-decoration: none;
   }
   @media (max-height: 600px) {
+    section > :global(*) {
+      padding: 8px 12px;
+      line-height: 1.25;
+    }
     .what {
       font-size: 19px;
     }

@@ -39,8 +39,9 @@
   const unsent = $derived(sentTo(desk, i.id, ['feedback']).filter((s) => isUnsent(s) && s.body.done).pop());
   const said = $derived(i.offered || (closes && (unsent ?? hasConfirmed(desk, i.id))) ? i.claimed : undefined);
 
+  const mediates = $derived(i.offered || (task.part.assigned && !i.claimed));
   /** The outcome of the big button: the department's, or the agreement of a quarrel. */
-  const code = $derived(closes ? referrals.find((d) => d.leads)?.done : i.offered ? category?.codes?.find((c) => c.id === agreed)?.id : undefined);
+  const code = $derived(closes ? referrals.find((d) => d.leads)?.done : mediates ? category?.codes?.find((c) => c.id === agreed)?.id : undefined);
   const way = $derived(code ? wayTo(code, i, category, desk.session.person?.roles) : undefined);
   const ready = $derived(Boolean(way && !way.barred && !way.first && !lackingEvidence(i).length));
   const outcome = $derived(codeWords(category, code ?? ''));

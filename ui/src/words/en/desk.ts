@@ -10,6 +10,7 @@ export const desk = {
   'desk.queue.calm': 'Nothing for this desk to do',
   'desk.queue.asked': 'The village is asked',
   'desk.queue.up': 'From the village',
+  'desk.queue.claimed': 'Reported done: close it',
   'desk.queue.reported': 'To register',
   'desk.queue.handles': 'With {who}',
   'desk.stuck.nobody': 'The village has nobody to take it: send somebody',

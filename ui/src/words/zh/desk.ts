@@ -10,6 +10,7 @@ export const desk = {
   'desk.queue.calm': '没有要您处理的事',
   'desk.queue.asked': '等村里接手',
   'desk.queue.up': '村里转来',
+  'desk.queue.claimed': '已报办完，等办结',
   'desk.queue.reported': '还没签收',
   'desk.queue.handles': '{who}在办',
   'desk.stuck.nobody': '村里没有人可接，请派人',
