@@ -328,6 +328,8 @@ categories:
       do: Accept and go if you can
       dont: Do not pass on who asked
     order: 6
+    asks:
+      - {id: where, public: true, name: {zh: 人在哪里, en: Where is the person}}
     codes: *scene
     evidence: [words]
   panic:
@@ -443,6 +445,7 @@ categories:
       dont: 'Do not move the injured, do not stand in the lane'
     order: 12
     asks:
+      - {id: where, public: true, name: {zh: 在哪里出的事, en: Where is the accident}}
       - {id: hurt, public: true, name: {zh: 有没有人受伤, en: Is anybody hurt}, choices: *yes_no}
       - {id: blocked, public: true, name: {zh: 路堵了没有, en: Is the road blocked}, choices: *yes_no}
     codes:
@@ -753,7 +756,7 @@ categories:
 # (from). Facts have no from: the state of an incident never refuses them. own: the reporter may as well;
 # a note also whoever works on it.
 # Decisions are signed at trusted stations only: a stolen village station cannot cancel a search.
-# Leading an alarm needs no rows. Without them led, meeting_set, sectors_drawn, announced and last_seen are for officers, grid
+# Leading an alarm needs no rows. Without them led, meeting_set, sectors_drawn, sector_given, announced and last_seen are for officers, grid
 # leaders and dispatchers at any station, last_seen also for the reporter; sector_marked and reported_back follow accepted.
 # A check-in timer (checked_in) needs no row either, and follows feedback. A missed one calls for support whatever the role.
 moves:
