@@ -133,7 +133,7 @@ var usualMoves = map[Kind]Move{
 
 	KindConfirmed: {By: slices.Concat(firstRoles, dispatchRoles)},
 	KindLed:       {By: leadRoles}, KindMeetingSet: {By: leadRoles}, KindSectorsDrawn: {By: leadRoles}, KindAnnounced: {By: leadRoles},
-	KindLastSeen: {By: leadRoles, Own: true}, KindWayGiven: {By: leadRoles, Own: true},
+	KindLastSeen: {By: leadRoles, Own: true}, KindWayGiven: {By: leadRoles, Own: true}, KindSectorGiven: {By: leadRoles},
 }
 
 // moveOf returns the permissions for k.

@@ -64,7 +64,7 @@ const (
 	// FormatInputs introduced InputSet.
 	FormatInputs = 14
 	// FormatRunCard introduced the calls that a post makes for an alarm's run card, and the events that end a call for support,
-	// report a person as found and take back a mistake.
+	// give out a sector, report a person as found and take back a mistake.
 	FormatRunCard = 15
 	// FormatRights introduced the reporter's four digits, reports that hide their reporter, the sources of push addresses, and a
 	// county's own sign-in rules.

@@ -146,6 +146,7 @@ var kindTable = []kindRow{
 	teamKind(KindMeetingSet, func() incidentBody { return new(MeetingSet) }, traits{}),
 	teamKind(KindSectorsDrawn, func() incidentBody { return new(SectorsDrawn) }, traits{}),
 	teamKind(KindSectorMarked, func() incidentBody { return new(SectorMarked) }, traits{}),
+	teamKind(KindSectorGiven, func() incidentBody { return new(SectorGiven) }, traits{format: FormatRunCard}),
 	teamKind(KindAnnounced, func() incidentBody { return new(Announced) }, traits{}),
 	teamKind(KindReportedBack, func() incidentBody { return new(ReportedBack) }, traits{}),
 	teamKind(KindLastSeen, func() incidentBody { return new(LastSeen) }, traits{informational: true}),

@@ -75,6 +75,7 @@ const (
 	KindMeetingSet   Kind = "meeting_set"
 	KindSectorsDrawn Kind = "sectors_drawn"
 	KindSectorMarked Kind = "sector_marked"
+	KindSectorGiven  Kind = "sector_given"
 	KindAnnounced    Kind = "announced"
 	KindReportedBack Kind = "reported_back"
 	KindLastSeen     Kind = "last_seen"

@@ -14,6 +14,7 @@ type ShownTeam struct {
 	Drawn    int           `json:"drawn,omitempty" doc:"how many sectors there are"`
 	Free     int           `json:"free,omitempty" doc:"how many of them need somebody"`
 	Searched int           `json:"searched,omitempty" doc:"how many of them were searched"`
+	Given    string        `json:"given,omitempty" doc:"unless whole: the name of the sector that the viewer is asked to search"`
 
 	Channel []ShownMessage `json:"channel,omitempty" doc:"the oldest first; at least the latest 100 announcements, 100 reports and 100 sightings, and who confirmed the latest announcement"`
 }
@@ -39,7 +40,8 @@ type ShownSector struct {
 	Searchers []PersonID `json:"searchers,omitempty" doc:"who search it now; unless the team is shown whole, the viewer only"`
 	Searched  bool       `json:"searched,omitempty" doc:"somebody has searched it and found nobody"`
 
-	SearchedAt *Stamp `json:"searched_at,omitempty" doc:"when that was last reported"`
+	SearchedAt *Stamp   `json:"searched_at,omitempty" doc:"when that was last reported"`
+	GivenTo    PersonID `json:"given_to,omitempty" doc:"who was asked to search it, while it is free"`
 }
 
 // ShownMessage is one message of the channel.
@@ -94,7 +96,10 @@ func (s *ShownTeam) addSectors(all []Sector, viewer PersonID) {
 		} else if one.Free() {
 			s.Free++
 		}
-		if !s.Whole {
+		if !s.Whole { // the whole team is the same for all its viewers
+			if one.GivenTo == viewer {
+				s.Given = one.Name
+			}
 			if !slices.Contains(one.Searchers, viewer) {
 				continue
 			}

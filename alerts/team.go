@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -25,11 +26,20 @@ type Sector struct {
 	Searchers []PersonID // who search it now
 	Searched  bool       // somebody has searched it and found nobody
 
-	SearchedAt *Stamp // when that was last reported
+	SearchedAt *Stamp   // when that was last reported
+	GivenTo    PersonID // who was asked to search it, while it is free
 }
 
 // Free reports whether the sector still needs somebody.
 func (s *Sector) Free() bool { return !s.Searched && len(s.Searchers) == 0 }
+
+// staffing counts a sector's searchers. Somebody who has only been asked counts half.
+func (s *Sector) staffing() float64 {
+	if s.GivenTo != "" {
+		return 0.5
+	}
+	return float64(len(s.Searchers))
+}
 
 // leadRoles may lead an alarm.
 var leadRoles = slices.Concat([]Role{Officer, GridLeader}, dispatchRoles)
@@ -48,6 +58,8 @@ func (r *Rules) TeamOf(i *Incident) *Team {
 			t.lastNumber = max(t.lastNumber, b.First+len(b.Outlines)-1)
 		case *SectorMarked:
 			board.mark(l, b)
+		case *SectorGiven:
+			board.give(b)
 		case *Announced, *ReportedBack, *Clue:
 			t.Channel = append(t.Channel, l)
 		}
@@ -129,7 +141,7 @@ func (r *Rules) teamLines(i *Incident) (out []*Line) {
 
 func concernsTeam(b Body) bool {
 	switch b := b.(type) {
-	case *SectorsDrawn, *SectorMarked, *Announced, *ReportedBack:
+	case *SectorsDrawn, *SectorMarked, *SectorGiven, *Announced, *ReportedBack:
 		return true
 	case *Clue:
 		return b.Seen
@@ -140,9 +152,9 @@ func concernsTeam(b Body) bool {
 // NextNumber returns the number of the next sector to be drawn.
 func (t *Team) NextNumber() int { return t.lastNumber + 1 }
 
-// Offer returns the sector for a searcher at a place: the nearest free one, or without a place the likeliest. If none is free, he
-// joins one of those with the fewest searchers. Among those, a sector of lower rank comes before a nearer one. It returns nil if
-// nothing is left to search.
+// Offer returns the sector for a searcher at a place: the one that he was given, else the nearest free one, or without a place the
+// likeliest. Those given to others come last of the free ones. If none is free, he joins one of those with the fewest searchers. Among
+// equals, a sector of lower rank comes before a nearer one. It returns nil if nothing is left to search.
 func (t *Team) Offer(to PersonID, from *Point, rank func(SectorID) int) (best *Sector) {
 	least := math.Inf(1)
 	for k := range t.Sectors {
@@ -150,11 +162,14 @@ func (t *Team) Offer(to PersonID, from *Point, rank func(SectorID) int) (best *S
 		if s.Searched || slices.Contains(s.Searchers, to) {
 			continue
 		}
+		if s.GivenTo != "" && s.GivenTo == to {
+			return s
+		}
 		far := 0.0
 		if from != nil {
 			far = from.Distance(s.Outline.Centre())
 		}
-		if best == nil || cmp.Or(cmp.Compare(len(s.Searchers), len(best.Searchers)), cmp.Compare(rank(s.ID), rank(best.ID)), cmp.Compare(far, least)) < 0 {
+		if best == nil || cmp.Or(cmp.Compare(s.staffing(), best.staffing()), cmp.Compare(rank(s.ID), rank(best.ID)), cmp.Compare(far, least)) < 0 {
 			best, least = s, far
 		}
 	}
@@ -166,12 +181,14 @@ type sectorBoard struct {
 	drawn    []Sector
 	dropped  map[SectorID]bool // has a key for each of drawn
 	holds    map[PersonID]SectorID
+	given    map[SectorID]PersonID
 	searched map[SectorID][]*Line
 }
 
 func (b *sectorBoard) prepare() {
 	if b.holds == nil {
 		b.dropped, b.holds, b.searched = map[SectorID]bool{}, map[PersonID]SectorID{}, map[SectorID][]*Line{}
+		b.given = map[SectorID]PersonID{}
 	}
 }
 
@@ -195,6 +212,17 @@ func (b *sectorBoard) setDropped(id SectorID, dropped bool) {
 	}
 }
 
+func (b *sectorBoard) give(e *SectorGiven) {
+	b.prepare()
+	b.endRequests(e.Sector, e.Person)
+	b.given[e.Sector] = e.Person
+}
+
+// endRequests forgets to whom a sector was given, and which one a person was given.
+func (b *sectorBoard) endRequests(sector SectorID, person PersonID) {
+	maps.DeleteFunc(b.given, func(s SectorID, p PersonID) bool { return s == sector || p == person })
+}
+
 func (b *sectorBoard) mark(l *Line, e *SectorMarked) {
 	b.prepare()
 	by := l.Event.Actor
@@ -204,6 +232,7 @@ func (b *sectorBoard) mark(l *Line, e *SectorMarked) {
 	switch e.Step {
 	case SectorTaken:
 		b.holds[by] = e.Sector
+		b.endRequests(e.Sector, by)
 		b.searched[e.Sector] = slices.DeleteFunc(b.searched[e.Sector], func(said *Line) bool { return said.Event.Actor == by })
 	case SectorSearched:
 		b.searched[e.Sector] = append(b.searched[e.Sector], l)
@@ -233,6 +262,9 @@ func (b *sectorBoard) sectors(stays func(PersonID) bool) (out []Sector) {
 		s.Searchers = searchers[s.ID]
 		if said := b.searched[s.ID]; len(said) > 0 {
 			s.Searched, s.SearchedAt = true, new(Stamp(said[len(said)-1].At))
+		}
+		if p := b.given[s.ID]; s.Free() && stays(p) {
+			s.GivenTo = p
 		}
 		if slices.Sort(s.Searchers); !b.dropped[s.ID] || !s.Free() {
 			out = append(out, s)

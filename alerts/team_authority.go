@@ -6,10 +6,10 @@ import (
 )
 
 // teamKinds are the kinds for which MayInTeam has a say.
-var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindAnnounced, KindReportedBack, KindLastSeen, KindWayGiven, KindStruckOut, KindFoundReported}
+var teamKinds = []Kind{KindLed, KindMeetingSet, KindSectorsDrawn, KindSectorMarked, KindSectorGiven, KindAnnounced, KindReportedBack, KindLastSeen, KindWayGiven, KindStruckOut, KindFoundReported}
 
 // searchKinds are those of them that need somebody to be looked for.
-var searchKinds = []Kind{KindSectorsDrawn, KindSectorMarked, KindLastSeen, KindWayGiven, KindStruckOut, KindFoundReported}
+var searchKinds = []Kind{KindSectorsDrawn, KindSectorMarked, KindSectorGiven, KindLastSeen, KindWayGiven, KindStruckOut, KindFoundReported}
 
 func ofTeam(k Kind) bool { return slices.Contains(teamKinds, k) }
 

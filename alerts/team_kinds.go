@@ -108,6 +108,24 @@ func (*SectorMarked) contents() contents { return contents{} }
 
 func (*SectorMarked) apply(*Incident, Line, Ref) {}
 
+// SectorGiven asks somebody to search a free sector: it is the next one that he is offered. It stays free until somebody takes it.
+type SectorGiven struct {
+	Sector SectorID `cbor:"1,keyasint" json:"sector"`
+	Person PersonID `cbor:"2,keyasint" json:"person" doc:"somebody who has accepted the alarm"`
+}
+
+// Kind names the body's kind.
+func (*SectorGiven) Kind() Kind { return KindSectorGiven }
+
+func (b *SectorGiven) check(p *problems) {
+	p.bad(b.Sector.malformed(), "sector %.20q is not the id of a sector", b.Sector)
+	p.required("person", string(b.Person), maxID)
+}
+
+func (*SectorGiven) contents() contents { return contents{} }
+
+func (*SectorGiven) apply(*Incident, Line, Ref) {}
+
 // Announced is said to everybody who has accepted the alarm, the public side included.
 type Announced struct {
 	Words string `cbor:"1,keyasint,omitempty" json:"words,omitempty" held:"everywhere"`

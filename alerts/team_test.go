@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -107,11 +108,48 @@ func TestALeaderWhoIsOnlyAVolunteerNowLeadsNoMore(t *testing.T) {
 	}
 }
 
+func TestAGivenSectorWaitsForItsPerson(t *testing.T) {
+	give := func(s *story, east float64, to PersonID) {
+		s.tell(Accepted, "village", "zhang", &SectorGiven{plot(east).ID(), to})
+	}
+	for name, c := range map[string]struct {
+		then          func(*story)
+		given, others string // the sector that vol is asked to search, and the one that the officer is offered
+	}{
+		"nothing happens":     {func(*story) {}, "1", "2"},
+		"he is given another": {func(s *story) { give(s, 400, "vol") }, "3", "1"},
+		"another is given it": {func(s *story) { give(s, 0, "vol2") }, "", "2"},
+		"he takes another":    {func(s *story) { s.mark("vol", 400, SectorTaken) }, "", "1"},
+		"he gives it back":    {func(s *story) { s.mark("vol", 0, SectorTaken); s.mark("vol", 0, SectorLeft) }, "", "1"},
+		"it was just taken":   {func(s *story) { s.mark("vol2", 0, SectorTaken); give(s, 0, "vol") }, "", "2"},
+		"he goes home":        {func(s *story) { s.tell(Accepted, "village", "vol", &Responded{Step: KindReleased}) }, "", "1"},
+		"no other is free":    {func(s *story) { s.mark("vol2", 200, SectorSearched); s.mark("vol2", 400, SectorTaken) }, "1", "1"},
+	} {
+		s := ledSearch(t)
+		give(s, 0, "vol")
+		s.wantSectors(s.now(), "1 2 3") // he has not said yes
+		c.then(s)
+		offer := func(to PersonID) string {
+			return s.rules.TeamOf(s.now()).Offer(to, &scene, func(SectorID) int { return 0 }).Name
+		}
+		shown, _ := s.teamScreen("vol", s.now())
+		if given := cmp.Or(shown.Team, &ShownTeam{}).Given; given != c.given || given != "" && offer("vol") != given {
+			t.Errorf("%s: he is given %q and offered %s, want %q", name, given, offer("vol"), c.given)
+		}
+		if got := offer("officer"); got != c.others {
+			t.Errorf("%s: others are offered %s, want %s", name, got, c.others)
+		}
+		if _, text := s.teamScreen("vol2", s.now()); strings.Contains(text, "given_to") {
+			t.Errorf("%s: another volunteer learns where he is sent: %s", name, text)
+		}
+	}
+}
+
 func TestWhoMayDoWhatInATeam(t *testing.T) {
 	s := ledSearch(t)
 	for p, want := range map[PersonID]string{
-		"zhang":    "found_reported led meeting_set sectors_drawn sector_marked announced reported_back last_seen way_given",
-		"li":       "found_reported led meeting_set sectors_drawn sector_marked announced last_seen way_given",
+		"zhang":    "found_reported led meeting_set sectors_drawn sector_marked sector_given announced reported_back last_seen way_given",
+		"li":       "found_reported led meeting_set sectors_drawn sector_marked sector_given announced last_seen way_given",
 		"officer":  "found_reported led sector_marked announced reported_back last_seen way_given",
 		"vol":      "found_reported sector_marked reported_back",
 		"villager": "last_seen way_given",

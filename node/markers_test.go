@@ -104,7 +104,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"access_ended": "device", "map_set": "title credit", "texts_erased": "reason", "incident_read": "", "entry_read": "", "lists_read": "",
 	"reopen_asked": "reason", "reopen_declined": "reason", // review_test.go follows their words
 	"input_set": "", "phrase_set": "name", "stations_set": "", "list_words_set": "", "cards_signed": "",
-	"led": "", "sectors_drawn": "", "sector_marked": "", "way_given": "heading", "struck_out": "", "mediator_asked": "", "travel_chosen": "",
+	"led": "", "sectors_drawn": "", "sector_marked": "", "sector_given": "", "way_given": "heading", "struck_out": "", "mediator_asked": "", "travel_chosen": "",
 	"published":    "words answer code", // bulletin_test.go follows its words
 	"street_found": "street name",
 

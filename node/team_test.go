@@ -68,6 +68,10 @@ func TestBothHalvesOfASplitCountyHandOutSectors(t *testing.T) {
 			if sector, _ := offer["sector"].(map[string]any); sector["id"] != string(square(h.first+1).ID()) {
 				t.Errorf("%s is offered %v", h.searcher, offer)
 			}
+			for to, status := range map[string]int{h.searcher: ok, "officer-wang": http.StatusConflict} {
+				m.act(status, h.at, h.leader, id, map[string]any{"kind": "sector_given", "sector": square(h.first).ID(), "person": to})
+			}
+			m.teamHas(h.at, h.searcher, id, time.Second, `"given":"1"`)
 			m.act(ok, h.at, h.searcher, id, marked(h.first, "searched"))
 			m.act(ok, h.at, h.searcher, id, marked(h.first+1, "taken"))
 			m.act(ok, h.at, h.leader, id, map[string]any{"kind": "announced", "words": "龘" + h.at})

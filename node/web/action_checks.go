@@ -30,6 +30,8 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 	switch b := d.body.(type) {
 	case *alerts.Led:
 		return s.checkLeader(b, i)
+	case *alerts.SectorGiven:
+		return checkSearcher(b.Person, mergeTarget(s.incidents, i))
 	case *alerts.Messaged:
 		return s.checkMessage(w.Subject, b, i)
 	case *alerts.MediatorAsked:

@@ -12,8 +12,8 @@ import (
 	"hivemesh/node/api"
 )
 
-const offerDoc = "The nearest free sector of a search, or one with the fewest searchers if none is free. For people who have accepted the alarm. " +
-	"For 30 seconds this station offers others another one, if it can. Take it with an event of kind `sector_marked`, and ask again when `team.free` of the incident changes."
+const offerDoc = "The sector of a search that you were given, else the nearest free one, or one with the fewest searchers if none is free. For people who have accepted the alarm. " +
+	"For 30 seconds this station offers others another one, if it can. Take it with an event of kind `sector_marked`, and ask again when you are given one or `team.free` of the incident changes."
 
 // teamServer answers what the people of an alarm ask about its sectors.
 type teamServer struct {
@@ -90,6 +90,14 @@ func (s *teamServer) offer(_ context.Context, c *call, in *offerInput) (*offerOu
 		out.Body = SectorOffer{Sector: &alerts.ShownSector{ID: one.ID, Name: one.Name, Outline: one.Outline}, Shared: !one.Free()}
 	}
 	return out, nil
+}
+
+// checkSearcher refuses to give a sector to somebody who would not know of it.
+func checkSearcher(p alerts.PersonID, i *alerts.Incident) error {
+	if i.Answers[p].Coming() {
+		return nil
+	}
+	return api.NewProblem(http.StatusConflict, "not_coming", "the person has not accepted the alarm", "choose somebody among its responders").At("body.person")
 }
 
 // checkLeader refuses to hand the lead to somebody who would not know of it.

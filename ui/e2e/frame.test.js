@@ -135,6 +135,37 @@ inSmallCounty((seats) => {
     await lin.context().close();
   });
 
+  test('the desk and the leader each give out a sector, which is free until its person takes it', async () => {
+    const he = await phoneOf('inf-he');
+    await matter(he, /疑似拐骗/).click();
+    await button(he, '收到').click();
+    await he.getByText('请您找 4 号片').waitFor();
+    const desk = await seats.desk();
+    await select(desk, /疑似拐骗/);
+    await desk.getByRole('tab', { name: /^分片/ }).click();
+    await desk.getByRole('button', { name: '交给 何春生' }).click();
+    await desk.getByRole('button', { name: '4 号片 等何春生答应' }).waitFor();
+    await he.getByText('点名请您').waitFor();
+    await shot(desk, 'given');
+
+    const wang = await seats.phone('officer-wang');
+    await wang.getByRole('alertdialog').getByRole('button', { name: '收到' }).click();
+    await tab(wang, '人');
+    await wang.setViewportSize(largeText);
+    await button(wang, '给 6 号片').scrollIntoViewIfNeeded();
+    await shot(wang, 'give');
+    await button(wang, '给 6 号片').click();
+    await wang.getByText('给了 6 号片，还没答应').waitFor();
+
+    // A sector that is given replaces the nearer one on his screen.
+    const { team } = await (await worst.as('disp-li')).get(`/v1/incidents/${worst.incident}`);
+    await worst.act('disp-li', { kind: 'sector_given', sector: team.sectors[5].id, person: (await worst.as('inf-he')).id });
+    await assertPhone(he, 'given', [he.getByText('请您找 6 号片'), button(he, '我找这一片')], {});
+    await button(he, '我找这一片').click();
+    await desk.getByRole('button', { name: '6 号片 何春生在找' }).waitFor();
+    for (const page of [he, wang, desk]) await page.context().close();
+  });
+
   test('a quarrel has its card, a box for notes and one next step in view', async () => {
     const note = '邻居盖房，雨水灌进院里';
     const { incident } = await (await worst.as('disp-li')).post('/v1/alerts', { category: 'dispute', note, place: { ...xinzhuang, words: '北街 12 号' }, answers: { blows: 'no', first: 'village' } });
@@ -145,11 +176,31 @@ inSmallCounty((seats) => {
     await button(zhou, /^说和了/).waitFor();
     for (let k = 1; k <= 8; k++) await worst.act('grid-zhou', { kind: 'note', words: `第 ${k} 次上门：管子钱 400 元谁出，还没谈拢。` }, incident);
     await zhou.getByText('第 8 次上门').waitFor();
-    const needed = [zhou.getByText(note), messagesOf(zhou).getByRole('textbox'), button(zhou, /^说和了/), button(zhou, '办不了')];
+    const needed = [zhou.getByText(note), zhou.getByText(/北街 12 号/), messagesOf(zhou).getByRole('textbox'), button(zhou, /^说和了/), button(zhou, '办不了')];
     await assertPhone(zhou, 'quarrel', needed, { roomy: [zhou.getByText('您在办'), zhou.getByText(/到期，还剩/)] });
     await button(zhou, '办不了').click();
     await assertFrame(zhou, 'phone', [zhou.getByRole('button', { name: /^转交部门/ }), zhou.getByRole('button', { name: /^交给乡镇/ })]);
     await shot(zhou, 'cannot');
     await zhou.context().close();
+  });
+
+  test('a mediator whom the desk sends to a quarrel has 说和了 too, and then the desk lacks nobody', async () => {
+    const note = '两家为地界争一垄地';
+    const { incident } = await (await worst.as('disp-li')).post('/v1/alerts', { category: 'dispute', note, place: { grid: 'nanshi' }, answers: { blows: 'no', first: 'township' } });
+    await worst.act('disp-li', { kind: 'assigned', person: (await worst.as('med-song')).id }, incident);
+    for (const kind of ['accepted', 'on_scene']) await worst.act('med-song', { kind }, incident);
+    const phone = await seats.phone('med-song');
+    await matter(phone, /南石村/).click();
+    await button(phone, /^说和了/).click();
+    const desk = await seats.desk();
+    await select(desk, /矛盾纠纷.*南石村/);
+    const detail = desk.getByRole('region', { name: '警情详情' });
+    await queue(desk).getByText('已报办完，等办结').waitFor();
+    await detail.getByRole('tab', { name: /^人/ }).click();
+    await button(phone, '办完了').click();
+    await detail.getByText('已离开').first().waitFor();
+    await shot(desk, 'agreed');
+    assert.equal(await detail.getByText('还缺').count(), 0);
+    for (const page of [phone, desk]) await page.context().close();
   });
 });

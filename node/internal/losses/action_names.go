@@ -36,6 +36,7 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindMeetingSet:       "定集合点",
 	alerts.KindSectorsDrawn:     "划分搜寻片",
 	alerts.KindSectorMarked:     "领取和报告搜寻片",
+	alerts.KindSectorGiven:      "把搜寻片交给某人",
 	alerts.KindAnnounced:        "对大家喊话",
 	alerts.KindReportedBack:     "向带队的人回话",
 	alerts.KindLastSeen:         "填写最后看到的时间地点",

@@ -59,7 +59,7 @@
 <ol>
   {#each newest as l, k (l.event)}
     {@const detail = lineDetail(l, county.gridName, categories.get(l.event), (p) => exactWords(p, county))}
-    {@const sector = l.kind === 'sector_marked' ? sectors.find((s) => s.id === l.body?.['sector']) : undefined}
+    {@const sector = sectors.find((s) => s.id === l.body?.['sector'])}
     {#each askedAfter(k) as a (a.now.at)}
       <li>
         <time class="figures quiet" datetime={a.now.at}>{when(a.now.at, clock.now)}</time>

@@ -7,7 +7,8 @@
   import CallLink from '../parts/CallLink.svelte';
   import FixNote from '../parts/FixNote.svelte';
   import { say } from '../words/words.svelte';
-  import { participantsOf, waysOf, type Participant } from './people';
+  import GiveSector from './GiveSector.svelte';
+  import { matchesOf, participantsOf, waysOf, type Participant } from './people';
 
   // Who takes part in an incident: a face, the name, and what each does now.
   const { desk, incident: i, detail, foot }: {
@@ -20,6 +21,7 @@
 
   const phone = $derived(desk.page === 'patrol');
   const people = $derived(participantsOf(desk.county, i, clock.now));
+  const matches = $derived(matchesOf(i, clock.now));
   const blind = $derived(!i.alarm.ended_at || i.support?.length ? waysOf(i).size : 0);
   const wanted = $derived(phone && i.alarm.open ? (i.wanted ?? 0) - (i.coming ?? 0) : 0);
   let opened = $state<string>();
@@ -45,7 +47,9 @@
           {#if detail && p.person}
             <button type="button" class="plain" aria-expanded={opened === p.person} onclick={() => (opened = opened === p.person ? undefined : p.person)}>{@render row(p)}</button>
           {:else}
+            {@const match = matches.find((m) => m.person === p.person)}
             {@render row(p)}
+            {#if match}<GiveSector {desk} incident={i.id} {match} label={say('team.give', { name: match.sector.name })} />{/if}
             {#if p.phone && p.person !== desk.session.person?.id}<a href="tel:{p.phone}" aria-label="{say('team.ring')} {p.name}">{say('team.ring')}</a>{/if}
           {/if}
         </li>

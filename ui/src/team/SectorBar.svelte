@@ -4,7 +4,7 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import Bar from '../parts/Bar.svelte';
   import { say } from '../words/words.svelte';
-  import { takesSectors } from './lead';
+  import { givenSector, takesSectors } from './lead';
   import { heldSector } from '../lib/duty/ownsector';
 
   // Leads a searcher from any other screen to his sector, or to the one that waits for him.
@@ -12,17 +12,22 @@
 
   const held = $derived(heldSector(desk, i.id));
   const free = $derived(Boolean(i.team?.free));
+  const given = $derived(givenSector(desk, i));
   const waits = $derived(!held && free && takesSectors(desk, i));
 
   // One tone when sectors become free. Somebody who has just reported his own is looking at the screen.
   $effect(() => {
-    if (free && untrack(() => waits)) desk.sound.play('assigned');
+    if (free && untrack(() => waits && !given)) desk.sound.play('assigned');
+  });
+
+  $effect(() => {
+    if (given) desk.sound.play('assigned');
   });
 </script>
 
 {#if open && (held || waits)}
   <Bar kind={held ? 'plain' : 'stale'} role={held ? 'status' : 'alert'} rank={held ? 'note' : 'news'}>
-    <span><strong>{held ? say('team.now.held', { name: held.name }) : say('team.waits')}</strong></span>
+    <span><strong>{held ? say('team.now.held', { name: held.name }) : given ? say('team.now.offered', { name: given }) : say('team.waits')}</strong></span>
     <button type="button" onclick={open}>{say('team.open')}</button>
   </Bar>
 {/if}

@@ -4,7 +4,8 @@
   import { openCalls } from '../lib/desk/support';
   import { clock } from '../lib/time/clock.svelte';
   import { say } from '../words/words.svelte';
-  import { lastMark } from './people';
+  import GiveSector from './GiveSector.svelte';
+  import { lastMark, matchesOf } from './people';
   import { stateOf } from './shapes';
   import type { TeamMap } from './teammap.svelte';
 
@@ -13,6 +14,7 @@
 
   const order = ['free', 'support', 'taken', 'searched'] as const;
   const callers = $derived(openCalls(i, clock.now).map((s) => s.by));
+  const matches = $derived(matchesOf(i, clock.now));
   const rows = $derived(map.sectors.map((sector) => ({ sector, ...describe(sector) })).sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state)));
 
   function describe(s: Sector): { state: (typeof order)[number]; words: string } {
@@ -34,10 +36,12 @@
 
 <ul aria-label={say('team.list')}>
   {#each rows as { sector, state, words } (sector.id)}
-    <li>
+    {@const match = matches.find((m) => m.sector.id === sector.id)}
+    <li class:wide={match ?? sector.given_to}>
       <button type="button" class="plain" aria-pressed={sector.id === map.chosen?.id} onclick={() => choose(sector)}>
         <strong>{say('team.sector', { name: sector.name })}</strong> <span class={state}>{words}</span>
       </button>
+      {#if match}<GiveSector {desk} incident={i.id} {match} label={say('team.give.to', { name: match.name })} />{/if}
     </li>
   {/each}
 </ul>
@@ -47,6 +51,10 @@
     display: grid;
     grid-template-columns: repeat(auto-fill, minmax(11.5em, 1fr));
     gap: 0 6px;
+  }
+  .wide {
+    display: flex;
+    grid-column: 1 / -1;
   }
   button {
     display: flex;

@@ -18,7 +18,7 @@
     const metres = distance(me, to);
     return metres < atEdge ? '' : say('phone.you.far', { distance: distanceWords(metres), bearing: bearingWords(bearing(me, to)) });
   });
-  const remark = $derived(held?.searched ? say('team.done.other') : searcher.offer?.shared ? say('team.shared') : '');
+  const remark = $derived(held?.searched ? say('team.done.other') : searcher.offer?.shared ? say('team.shared') : !held && searcher.given ? say('team.given.you') : '');
 </script>
 
 {#if sector}

@@ -15,10 +15,13 @@ export const directs = (i: Shown): boolean => may(i, 'meeting_set');
 /** Whether the person leads a search in which sectors can be drawn. */
 export const leadsSearch = (desk: Desk, i: Shown): boolean => leads(desk, i) && may(i, 'sectors_drawn');
 
-/** Whether the person is offered sectors. The police are sent to the incident's place, so they arrive there first. */
+/** The name of the sector that the person is asked to search. */
+export const givenSector = (desk: Desk, i: Shown): string | undefined => i.team?.given ?? i.team?.sectors?.find((s) => s.given_to && s.given_to === desk.session.person?.id)?.name;
+
+/** Whether the person is offered sectors. The police are sent to the incident's place, so they arrive there first, unless they are given one. */
 export function takesSectors(desk: Desk, i: Shown): boolean {
   const step = ownStep(desk, i);
-  const due = has(desk.session.person, policeRoles) ? step === 'on_scene' : isComing(step);
+  const due = has(desk.session.person, policeRoles) && !givenSector(desk, i) ? step === 'on_scene' : isComing(step);
   return due && Boolean(i.team?.drawn) && may(i, 'sector_marked') && !leads(desk, i);
 }
 

@@ -1,7 +1,7 @@
-import type { Line, Responder, Shown } from '../lib/api/api';
+import type { Line, Responder, Sector, Shown } from '../lib/api/api';
 import { lastOf } from '../lib/browser/last';
 import type { County } from '../lib/county/county.svelte';
-import { openCalls } from '../lib/desk/support';
+import { callFor, openCalls } from '../lib/desk/support';
 import { byArrival, minutesLeft } from '../lib/geo/eta';
 import { isClosed } from '../lib/incident/closed';
 import { may } from '../lib/incident/decisions';
@@ -11,6 +11,7 @@ import { arrivalWords } from '../words/positions';
 import { roleName } from '../words/roles.svelte';
 import { say, sayName } from '../words/words.svelte';
 import { nameOf } from './lead';
+import { stateOf } from './shapes';
 
 // Who takes part in an incident, and what each of them does now.
 
@@ -37,9 +38,29 @@ export const lastMark = (i: Shown, matches: (l: Line) => boolean): Line | undefi
 /** How those accepted who have done nothing on a page since, by person. No push, text or call has the exact place. */
 export const waysOf = (i: Shown): Map<string, string> => new Map((isClosed(i) ? [] : (i.answers ?? [])).flatMap((a) => (a.step === 'accepted' && a.way ? [[a.person, a.way]] : [])));
 
+/** A free sector, and somebody without one to whom the leader can give it. */
+export interface Match {
+  sector: Sector;
+  person: string;
+  name: string;
+}
+
+/** The likeliest sectors go to those who are there first. */
+export function matchesOf(i: Shown, now: number): Match[] {
+  const sectors = (may(i, 'sector_given') && i.team?.sectors) || [];
+  const free = sectors.filter((s) => stateOf(s) === 'free' && !s.given_to);
+  const unavailable = new Set([...sectors.map((s) => s.given_to), ...openCalls(i, now).map((s) => s.by), ...waysOf(i).keys()]);
+  return byArrival(i.responders ?? [], now)
+    .filter((r) => !r.leads && !r.searches)
+    .flatMap((r) => (r.person && !unavailable.has(r.person) && !callFor(i, r.person) ? [{ person: r.person, name: nameOf(r) }] : []))
+    .flatMap((who, k) => (free[k] ? [{ ...who, sector: free[k] }] : []));
+}
+
 function sectorWords(i: Shown, person: string): string | undefined {
   const held = i.team?.sectors?.find((s) => !s.searched && s.searchers?.includes(person));
   if (held) return say('team.does.searches', { name: held.name });
+  const given = i.team?.sectors?.find((s) => s.given_to === person);
+  if (given) return say('team.does.given', { name: given.name });
   const mark = lastMark(i, (l) => l.by === person)?.body;
   const done = mark?.['step'] === 'searched' ? i.team?.sectors?.find((s) => s.id === mark['sector']) : undefined;
   return done && say('team.done.searched', { name: done.name });

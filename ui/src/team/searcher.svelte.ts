@@ -3,7 +3,7 @@ import type { Point, Sector, SectorOffer } from '../lib/api/api';
 import type { Desk } from '../lib/desk/desk.svelte';
 import { isUnsent, ownStep } from '../lib/duty/ownactions';
 import { paced } from '../lib/time/paced';
-import { takesSectors } from './lead';
+import { givenSector, takesSectors } from './lead';
 import { heldSector, lastMark, storedSector, storeSector } from '../lib/duty/ownsector';
 import { poll } from '../lib/time/poll';
 import { nearestIn, shapeOf } from './shapes';
@@ -37,11 +37,14 @@ export class Searcher {
   /** The last step, while no station has it. */
   readonly unsent = $derived.by(() => [lastMark(this.desk(), this.id())].find((mark) => mark && isUnsent(mark)));
   readonly #wants = $derived.by(() => !this.held && this.#i !== undefined && takesSectors(this.desk(), this.#i));
-  readonly offer = $derived(this.#wants ? this.#offer : undefined);
+  readonly given = $derived.by(() => this.#i && givenSector(this.desk(), this.#i));
+  /** The leader has given him another sector since the station's answer. */
+  readonly #outdated = $derived(Boolean(this.given) && this.given !== this.#offer?.sector?.name);
+  readonly offer = $derived(this.#wants && !this.#outdated ? this.#offer : undefined);
   /** His own sector, or else the offered one. */
   readonly sector = $derived(this.held ?? this.offer?.sector);
   /** The next offer is still to come. */
-  readonly waits = $derived(this.#wants && !this.#offer);
+  readonly waits = $derived(this.#wants && !this.offer);
   /** Whether his next step is about a sector. */
   readonly busy = $derived(Boolean(this.sector ?? this.undoable) || this.waits);
   /** The nearest ground of that sector; undefined without a position. */
@@ -61,7 +64,7 @@ export class Searcher {
     private readonly id: () => string,
   ) {
     const asks = $derived(this.#wants && !this.unsent && desk().feed.state === 'up');
-    const changes = $derived(`${this.#i?.team?.free} ${this.#i?.team?.drawn} ${this.#i?.team?.searched} ${Boolean(desk().own.at)}`);
+    const changes = $derived(`${this.#i?.team?.free} ${this.given} ${this.#i?.team?.drawn} ${this.#i?.team?.searched} ${Boolean(desk().own.at)}`);
     $effect(() => {
       const settle = (): void => this.#settle();
       document.addEventListener('visibilitychange', settle); // timers stop in a pocket
@@ -81,7 +84,7 @@ export class Searcher {
       });
       $effect(() => {
         void changes;
-        ask(untrack(() => this.#offer?.sector) ? laterPause : firstPause);
+        ask(untrack(() => this.offer?.sector) ? laterPause : firstPause);
       });
       const stop = poll(() => ask(0), staleAfter, staleAfter);
       return () => {

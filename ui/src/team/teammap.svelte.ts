@@ -93,6 +93,7 @@ export class TeamMap {
   words(s: Sector): string {
     const state = stateOf(s);
     if (this.seenSince.includes(s)) return say('team.state.seen');
+    if (s.given_to) return say('team.state.given', { who: nameOf(this.#people.get(s.given_to)) });
     if (state !== 'taken') return say(`team.state.${state}`);
     const names = this.searchersOf(s);
     return names.length > 1 ? say('team.several', { name: names[0] ?? '', n: names.length }) : (names[0] ?? '');

@@ -29,6 +29,8 @@ function teamWords({ kind, body = {} }: Line, personName: (id: string) => string
       const key = `kind.sector_marked.${text(body['step'])}`;
       return say(isKey(key) ? key : 'kind.sector_marked');
     }
+    case 'sector_given':
+      return say('team.give.to', { name: personName(text(body['person'])) });
     case 'struck_out':
       return say(body['undo'] ? 'kind.struck_out.undo' : 'kind.struck_out');
     case 'announced':

@@ -202,7 +202,7 @@ func sameResponder(a, b *alerts.ShownResponder) bool {
 
 func sameSector(a, b *alerts.ShownSector) bool {
 	return a.ID == b.ID && a.Name == b.Name && a.Searched == b.Searched && orZero(a.SearchedAt) == orZero(b.SearchedAt) &&
-		slices.Equal(a.Searchers, b.Searchers)
+		a.GivenTo == b.GivenTo && slices.Equal(a.Searchers, b.Searchers)
 }
 
 func sameMessage(a, b *alerts.ShownMessage) bool {

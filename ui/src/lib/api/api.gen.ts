@@ -734,6 +734,22 @@ export type Action =
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
+      kind: 'sector_given';
+      /**
+       * somebody who has accepted the alarm
+       */
+      person: string;
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      sector: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
       kind: 'announced';
       /**
        * the latest decision on the same field that the client has seen
@@ -1450,6 +1466,7 @@ export interface Shown {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -1676,6 +1693,7 @@ export interface ShownRef {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -1752,6 +1770,7 @@ export interface ShownAlarm {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -2141,6 +2160,7 @@ export interface ShownLine {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -2526,6 +2546,10 @@ export interface ShownTeam {
    * how many of them need somebody
    */
   free?: number;
+  /**
+   * unless whole: the name of the sector that the viewer is asked to search
+   */
+  given?: string;
   leader?: ShownLeader;
   meeting?: ShownMeeting;
   /**
@@ -2587,6 +2611,10 @@ export interface ShownMeeting {
   place: PlaceForm;
 }
 export interface ShownSector {
+  /**
+   * who was asked to search it, while it is free
+   */
+  given_to?: string;
   id: string;
   /**
    * its number; with a letter if both halves of a split county gave that number
@@ -4482,6 +4510,7 @@ export interface HeldText {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -4761,6 +4790,7 @@ export interface HistoryStep {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -5005,6 +5035,7 @@ export interface IncidentDetail {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -5749,6 +5780,7 @@ export interface Lost {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -6080,6 +6112,7 @@ export interface MoveView {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -6328,6 +6361,7 @@ export interface PatchedIncident {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'
@@ -7137,6 +7171,7 @@ export interface StoodDownFrame {
     | 'meeting_set'
     | 'sectors_drawn'
     | 'sector_marked'
+    | 'sector_given'
     | 'announced'
     | 'reported_back'
     | 'last_seen'

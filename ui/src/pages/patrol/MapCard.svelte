@@ -76,7 +76,7 @@
   {/if}
 {/snippet}
 
-<div class="card" bind:clientHeight={room}>
+<div class="card" class:tabbed={task.tabbed} bind:clientHeight={room}>
   {#if task.tabbed}
     <Tabs {tabs} bind:open={task.tab}>
       {#if task.tab === 'map'}{@render view()}
@@ -92,8 +92,11 @@
     display: flex;
     flex: 1 0 0;
     flex-direction: column;
-    min-height: 88px;
+    min-height: 72px;
     overflow: hidden;
+  }
+  .tabbed {
+    min-height: 88px;
   }
   .view,
   .list {

@@ -49,6 +49,7 @@ export const enChannel: Record<keyof typeof zhChannel, string> = {
   'kind.sector_marked.left': 'Left a sector unfinished',
   'kind.sector_marked.searched': 'Searched, nobody there',
   'kind.sector_marked.again': 'Sector to be searched again',
+  'kind.sector_given': 'Sector given',
   'kind.sector': 'Sector {name}',
   'kind.announced': 'Announcement',
   'kind.reported_back': 'Answer',

@@ -85,6 +85,7 @@ export const history = {
   'past.meeting_set': 'Meeting point',
   'past.sectors_drawn': 'Sectors drawn',
   'past.sector_marked': 'Sector mark',
+  'past.sector_given': 'Sector given',
   'past.announced': 'Announcement',
   'past.reported_back': 'Answer',
   'past.way_given': 'How and which way they left',

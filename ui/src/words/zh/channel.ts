@@ -48,6 +48,7 @@ export const zhChannel = {
   'kind.sector_marked.left': '没找完，退出这一片',
   'kind.sector_marked.searched': '找完了，没有',
   'kind.sector_marked.again': '这一片再找一遍',
+  'kind.sector_given': '指定人找一片',
   'kind.sector': '{name} 号片',
   'kind.announced': '对大家喊话',
   'kind.reported_back': '回话',

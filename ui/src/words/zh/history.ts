@@ -84,6 +84,7 @@ export const history = {
   'past.meeting_set': '定集合点',
   'past.sectors_drawn': '分片',
   'past.sector_marked': '分片进展',
+  'past.sector_given': '指定人找一片',
   'past.announced': '对大家喊话',
   'past.reported_back': '回话',
   'past.way_given': '怎么走的、往哪边',
