@@ -1,7 +1,10 @@
 <script lang="ts">
   import type { Shown } from '../lib/api/api';
   import { may } from '../lib/incident/decisions';
+  import { clock } from '../lib/time/clock.svelte';
+  import Dialog from '../parts/Dialog.svelte';
   import { say } from '../words/words.svelte';
+  import { withoutSector } from './people';
   import { crossesItself, stateOf } from './shapes';
   import type { TeamMap } from './teammap.svelte';
 
@@ -10,6 +13,8 @@
 
   const task = $derived(map.task);
   const sector = $derived(map.chosen);
+  const people = $derived(withoutSector(i, clock.now));
+  let giving = $state(false);
   const corners = $derived(task?.for === 'corners' ? task.corners : []);
   const crossed = $derived(crossesItself(corners));
   const words = $derived.by(() => {
@@ -35,12 +40,18 @@
       <div class="pair">
         {#if sector.searched}<button type="button" onclick={() => map.searchAgain(sector)}>{say('team.again')}</button>
         {:else}
+          {#if people.length}<button type="button" aria-haspopup="dialog" onclick={() => (giving = true)}>{say('team.give.whom')}</button>{/if}
           <button type="button" disabled={map.dividing} onclick={() => map.divide('split', `&sector=${sector.id}`)}>{say('team.split')}</button>
           <button type="button" onclick={() => map.remove(sector)}>{say('team.remove')}</button>
         {/if}
       </div>
     {/if}
   </div>
+{/if}
+{#if giving && sector}
+  <Dialog title={words} close={() => (giving = false)}>
+    {#each people as { person, name } (person)}<button type="button" class="person" onclick={() => map.give(sector, person)}>{say('team.give.to', { name })}</button>{/each}
+  </Dialog>
 {/if}
 
 <style>
@@ -63,5 +74,12 @@
     grid-auto-flow: column;
     grid-auto-columns: 1fr;
     gap: 8px;
+  }
+  .person {
+    width: 100%;
+    margin-bottom: 8px;
+  }
+  .pair button {
+    padding: 0 4px;
   }
 </style>

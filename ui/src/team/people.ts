@@ -45,15 +45,21 @@ export interface Match {
   name: string;
 }
 
-/** The likeliest sectors go to those who are there first. */
-export function matchesOf(i: Shown, now: number): Match[] {
-  const sectors = (may(i, 'sector_given') && i.team?.sectors) || [];
-  const free = sectors.filter((s) => stateOf(s) === 'free' && !s.given_to);
-  const unavailable = new Set([...sectors.map((s) => s.given_to), ...openCalls(i, now).map((s) => s.by), ...waysOf(i).keys()]);
+/** Those who can be given a sector, by their arrival. Somebody who answered by text or call has no page to show it. */
+export function withoutSector(i: Shown, now: number): Omit<Match, 'sector'>[] {
+  if (!may(i, 'sector_given')) return [];
+  const unavailable = new Set([...openCalls(i, now).map((s) => s.by), ...waysOf(i).keys()]);
   return byArrival(i.responders ?? [], now)
     .filter((r) => !r.leads && !r.searches)
-    .flatMap((r) => (r.person && !unavailable.has(r.person) && !callFor(i, r.person) ? [{ person: r.person, name: nameOf(r) }] : []))
-    .flatMap((who, k) => (free[k] ? [{ ...who, sector: free[k] }] : []));
+    .flatMap((r) => (r.person && !unavailable.has(r.person) && !callFor(i, r.person) ? [{ person: r.person, name: nameOf(r) }] : []));
+}
+
+/** Proposes the likeliest sectors for those who are there first. */
+export function matchesOf(i: Shown, now: number): Match[] {
+  const sectors = i.team?.sectors ?? [];
+  const free = sectors.filter((s) => stateOf(s) === 'free' && !s.given_to);
+  const asked = new Set(sectors.map((s) => s.given_to));
+  return withoutSector(i, now).filter((who) => !asked.has(who.person)).flatMap((who, k) => (free[k] ? [{ ...who, sector: free[k] }] : []));
 }
 
 function sectorWords(i: Shown, person: string): string | undefined {

@@ -145,6 +145,10 @@ export class TeamMap {
     this.#send({ kind: 'sectors_drawn', drop: [s.id] });
   }
 
+  give(s: Sector, person: string): void {
+    this.#send({ kind: 'sector_given', sector: s.id, person });
+  }
+
   searchAgain(s: Sector): void {
     this.#send({ kind: 'sector_marked', sector: s.id, step: 'again' });
   }

@@ -50,6 +50,7 @@ export const enTeam: Record<keyof typeof zhTeam, string> = {
   'team.state.given': '{who} was asked',
   'team.give': 'Give sector {name}',
   'team.give.to': 'Give to {name}',
+  'team.give.whom': 'Give to…',
   'team.does.given': 'asked to take sector {name}',
   'team.given.you': 'you are asked by name',
   'team.free': 'Free sectors: {n}',

@@ -49,6 +49,7 @@ export const zhTeam = {
   'team.state.given': '等{who}答应',
   'team.give': '给 {name} 号片',
   'team.give.to': '交给 {name}',
+  'team.give.whom': '交给谁',
   'team.does.given': '给了 {name} 号片，还没答应',
   'team.given.you': '点名请您',
   'team.free': '{n} 片没人找',
