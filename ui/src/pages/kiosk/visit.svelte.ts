@@ -83,6 +83,8 @@ export class Visit {
   #phoneStations = $state.raw<StationInfo[]>([]);
   #touchedAt = Date.now();
   #abandoned = false;
+  /** When the screen last showed the receipt of an open alarm. */
+  #followedAt = 0;
   /** The calls whose incident this page has been shown. */
   readonly #shown = new WeakSet<Call>();
 
@@ -271,6 +273,7 @@ export class Visit {
   /** Called every second: clears the screen after somebody has left. */
   tick(now: number): void {
     if (now - this.#touchedAt > abandonedAfter && !this.#abandoned) this.#reset();
+    if (this.#followsAlarm()) this.#followedAt = now;
     for (const c of this.calls) if (this.waits(c)) c.seen = now;
     for (const c of this.calls) if (now - (c.touched ?? c.made) > abandonedAfter) markLeft(c);
     const stay = this.calls.filter((c) => this.#stays(c.sealed ? c : (this.#pressOf(c) ?? c), now));
@@ -285,12 +288,17 @@ export class Visit {
     }
   }
 
-  /** Whether an alarm may take the screen, because nobody is using it. The receipt of an open alarm is in use, touched or not. */
+  /** Whether an alarm may take the screen, because nobody is using it. The receipt of an alarm is in use, touched or not, until its end could be read. */
   isIdle(now: number): boolean {
+    const { at } = this.front;
+    if (this.#followsAlarm()) return false;
+    return at === 'home' || at === 'test' || at === 'bulletin' || now - Math.max(this.#touchedAt, this.#followedAt) > readingTime;
+  }
+
+  #followsAlarm(): boolean {
     const { front } = this;
     const call = front.at === 'call' ? this.calls.find((c) => c.id === front.id) : undefined;
-    if (call && (this.waits(call) || this.#alertsOf(call).some((c) => this.shownOf(c)?.alarm.open))) return false;
-    return front.at === 'home' || front.at === 'test' || front.at === 'bulletin' || now - this.#touchedAt > readingTime;
+    return call !== undefined && (this.waits(call) || this.#alertsOf(call).some((c) => this.shownOf(c)?.alarm.open));
   }
 
   /** Whether the page may reload: nobody is here, no alarm is listed, and no call for help waits or is being sent. */

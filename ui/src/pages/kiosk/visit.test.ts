@@ -33,6 +33,18 @@ it('lets an alarm interrupt the self-test, which also closes by itself', () => {
   expect(visit.front.at).toBe('home');
 });
 
+it('lets the reporter read how her alarm ended before another takes the screen', () => {
+  const search = { coming: 1, alarm: { open: true } };
+  const county = { incidents: new Map([['i', search]]), category: () => ({ alarm: true }) };
+  const visit = new Visit({ county, outbox: { items: [] } } as unknown as Desk, 'ended');
+  const [made, found] = [Date.now(), Date.now() + 150_000];
+  visit.calls = [{ id: 'c', incident: 'i', category: 'abduction', made, seen: made }];
+  visit.go({ at: 'call', id: 'c' });
+  visit.tick(found);
+  search.alarm.open = false;
+  expect([5_000, 31_000].map((later) => visit.isIdle(found + later))).toEqual([false, true]);
+});
+
 it('keeps a receipt that was left only if it is unsent or an alarm, and without its PIN', () => {
   const incidents = new Map<string, object>(['lamp', 'fire'].map((id) => [id, { status: 'reported', coming: 1, alarm: { open: id === 'fire' } }]));
   const county = { incidents, category: (id: string) => ({ alarm: id === 'fire' }) };
