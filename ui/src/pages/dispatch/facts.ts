@@ -1,12 +1,12 @@
 import type { Category, Question, Shown } from '../../lib/api/api';
 import { villageReads } from '../../lib/county/categories';
 import type { County } from '../../lib/county/county.svelte';
+import { descriptionLines } from '../../lib/county/description';
 import { lastOf } from '../../lib/browser/last';
 import { isClosed } from '../../lib/incident/closed';
 import { isFromDevice } from '../../lib/incident/devices';
-import { questionAsAnswered } from '../../words/former.svelte';
 import { sinceWords, spotWords } from '../../words/lastseen';
-import { answerWords, codedWords } from '../../words/phrases';
+import { codedWords } from '../../words/phrases';
 import { exactWords } from '../../words/spot';
 import { chosen, type Key } from '../../words/words.svelte';
 import { allMergedInto } from './merged';
@@ -15,9 +15,7 @@ import { isWithDepartment } from './shortfall';
 /** The description that helpers see, one answer per line, in the order of the questions. */
 export function descriptionOf(i: Shown, c: Category | undefined): string[] {
   const answers = { ...i.told, ...i.description?.answers };
-  return publicAsks(c)
-    .map((q) => (answers[q.id] ? answerWords(questionAsAnswered(c, q.id, answers[q.id] ?? ''), answers[q.id] ?? '') : ''))
-    .filter(Boolean);
+  return descriptionLines(c, Object.fromEntries(publicAsks(c).map((q) => [q.id, answers[q.id] ?? ''])));
 }
 
 /**
