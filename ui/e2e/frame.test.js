@@ -158,12 +158,24 @@ inSmallCounty((seats) => {
     await wang.getByText('给了 6 号片，还没答应').waitFor();
 
     // A sector that is given replaces the nearer one on his screen.
-    const { team } = await (await worst.as('disp-li')).get(`/v1/incidents/${worst.incident}`);
-    await worst.act('disp-li', { kind: 'sector_given', sector: team.sectors[5].id, person: (await worst.as('inf-he')).id });
+    await desk.getByRole('button', { name: /^6 号片 等/ }).click();
+    await desk.getByRole('button', { name: '交给谁' }).click();
+    await shot(desk, 'whom');
+    await desk.getByRole('dialog').getByRole('button', { name: '交给 何春生' }).click();
     await assertPhone(he, 'given', [he.getByText('请您找 6 号片'), button(he, '我找这一片')], {});
     await button(he, '我找这一片').click();
     await desk.getByRole('button', { name: '6 号片 何春生在找' }).waitFor();
-    for (const page of [he, wang, desk]) await page.context().close();
+
+    // Police have tabs, and share their view of the incident with the desk.
+    await worst.act('aux-chen', { kind: 'accepted' });
+    const chen = await seats.phone('aux-chen', { viewport: largeText });
+    await chen.getByRole('alertdialog').getByRole('button', { name: '收到' }).click();
+    await desk.getByRole('button', { name: /^4 号片/ }).click();
+    await desk.getByRole('button', { name: '交给谁' }).click();
+    await desk.getByRole('dialog').getByRole('button', { name: '交给 陈亮' }).click();
+    await assertFrame(chen, 'phone', [chen.getByText('请您找 4 号片'), chen.getByText('点名请您'), button(chen, '我找这一片')]);
+    await shot(chen, 'given-police');
+    for (const page of [he, wang, chen, desk]) await page.context().close();
   });
 
   test('a quarrel has its card, a box for notes and one next step in view', async () => {
@@ -186,14 +198,23 @@ inSmallCounty((seats) => {
 
   test('a mediator whom the desk sends to a quarrel has 说和了 too, and then the desk lacks nobody', async () => {
     const note = '两家为地界争一垄地';
-    const { incident } = await (await worst.as('disp-li')).post('/v1/alerts', { category: 'dispute', note, place: { grid: 'nanshi' }, answers: { blows: 'no', first: 'township' } });
+    const ren = await seats.page({ viewport: largeText });
+    await ren.goto(seats.county.at('hancun-post', '/report#for=xinzhuang'));
+    for (const name of [/^村里的事/, /^吵架/, /^没有$/, /^不经村里/]) await button(ren, name).click();
+    await ren.getByLabel(/^情况/).fill(note);
+    await shot(ren, 'quarrel-form');
+    await assertFrame(ren, 'phone', [ren.getByLabel(/^情况/), ren.getByRole('textbox').nth(1), button(ren, '确认上报')]);
+    const raised = ren.waitForResponse('**/v1/alerts');
+    await button(ren, '确认上报').click();
+    const { incident } = await (await raised).json();
     await worst.act('disp-li', { kind: 'assigned', person: (await worst.as('med-song')).id }, incident);
     for (const kind of ['accepted', 'on_scene']) await worst.act('med-song', { kind }, incident);
     const phone = await seats.phone('med-song');
-    await matter(phone, /南石村/).click();
+    await matter(phone, new RegExp(note)).click();
+    await assertPhone(phone, 'sent', [phone.getByText(note), messagesOf(phone).getByRole('combobox'), messagesOf(phone).getByRole('textbox'), button(phone, /^说和了/)], {});
     await button(phone, /^说和了/).click();
     const desk = await seats.desk();
-    await select(desk, /矛盾纠纷.*南石村/);
+    await select(desk, /不经村里/);
     const detail = desk.getByRole('region', { name: '警情详情' });
     await queue(desk).getByText('已报办完，等办结').waitFor();
     await detail.getByRole('tab', { name: /^人/ }).click();
@@ -201,6 +222,24 @@ inSmallCounty((seats) => {
     await detail.getByText('已离开').first().waitFor();
     await shot(desk, 'agreed');
     assert.equal(await detail.getByText('还缺').count(), 0);
-    for (const page of [phone, desk]) await page.context().close();
+    for (const page of [ren, phone, desk]) await page.context().close();
+  });
+});
+
+inSmallCounty((seats) => {
+  test('the answers on the receipt of a road accident lead a helper to its landmark, and tell the desk that somebody is hurt', async () => {
+    const lin = await seats.phone('vol-lin', { at: xinzhuang });
+    await lin.getByRole('button', { name: '使用设备定位' }).click();
+    const kiosk = await seats.kiosk();
+    for (const name of [/^别的急事/, /^出车祸了/, '确认上报', '辛屯村西头', /^有$/]) await button(kiosk, name).click();
+    const where = /辛屯村西头 · 离您 3\d0 米 西/;
+    await lin.getByRole('alertdialog').getByText(where).waitFor();
+    await lin.getByRole('button', { name: '我去' }).click();
+    await assertFrame(lin, 'phone', [lin.getByRole('main').getByText(where)]);
+    await lin.getByText(/^步行 \d+ 分钟/).waitFor(); // she stands at the kiosk
+    await shot(lin, 'landmark');
+    const desk = await seats.desk();
+    await select(desk, /交通事故/);
+    await assertFrame(desk, 'desk', [desk.getByText('辛屯村西头，有没有人受伤：有')]);
   });
 });

@@ -98,13 +98,13 @@
     {/if}
     <FirstAnswers {category} answers={form.answers} client={desk.client} station={where ? visit.station : ''} routing>
       {#if !alarm}
+        {@render place()}
         {#if where && !category?.sealed}
           <div class="files">
             <PhotoInput bind:photo />
             {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
           </div>
         {/if}
-        {@render place()}
       {/if}
     </FirstAnswers>
     {#if !isUnrouted(category, form.answers)}<button type="submit" class="act">{say('kiosk.confirm.send')}</button>{/if}

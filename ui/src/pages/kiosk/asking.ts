@@ -1,8 +1,9 @@
 import type { Category, RaiseBody } from '../../lib/api/api';
 import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
+import { whereQuestion } from '../../lib/county/unplaced';
 import { chosen, say } from '../../words/words.svelte';
 import type { Reported } from './reported.svelte';
-import { lacksPlace, whereQuestion } from './whereabouts';
+import { lacksPlace } from './whereabouts';
 
 // The receipt asks one question at a time, first what decides where helpers go.
 

@@ -1,4 +1,5 @@
 import type { Action, Category, Place, Shown } from '../../lib/api/api';
+import { isUnplaced, whereQuestion } from '../../lib/county/unplaced';
 import { bearing, distance, pointOf } from '../../lib/geo/geo';
 import { knownLandmarks, type Gazetteer } from '../../words/spot';
 import { zh } from '../../words/zh';
@@ -7,10 +8,6 @@ import { wakesVillage } from './press';
 // An alarm without words for its place lies at the station, and helpers would run there. The receipt asks, and the answer goes into
 // the description, which they see.
 
-/** The public question for the place. */
-export const whereQuestion = 'where';
-/** The words of a place that the reporter did not give. They are stored, so they are in the county's language. */
-export const unplacedWords = zh['report.village.unsaid'];
 /** Stands before the place in the answer to another question. */
 const mark = zh['kiosk.where.mark'];
 const maxAnswer = 200;
@@ -27,7 +24,7 @@ export function lacksPlace(i: Shown | undefined, category: Category | undefined,
   const q = placeQuestion(category);
   if (!i?.alarm.open || i.mine?.merged_into || category?.alarm === false) return false;
   if (q && (q === whereQuestion ? answers[q] : answers[q]?.includes(mark))) return false;
-  return i.place.words === station || Boolean(i.place.words?.endsWith(unplacedWords));
+  return isUnplaced(i.place, station);
 }
 
 /** Adds the place to the description, or without a public question tells it to the police. */

@@ -42,7 +42,7 @@
   {:else if !answersProposal(i)}
     {#if !task.matter}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i}>
-        {#snippet where()}<DeviceMark of={i} {category} />{whereWords(desk, i.place)}{/snippet}
+        {#snippet where()}<DeviceMark of={i} {category} />{whereWords(desk, task.landmark ?? i.place)}{/snippet}
       </DescriptionCard>
     {/if}
     <Unconfirmed {desk} incident={i} ringBack={!task.matter} marked={!isSmall(i, category)} />

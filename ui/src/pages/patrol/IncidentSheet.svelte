@@ -182,7 +182,6 @@
     display: flex;
     flex: 1 0 30vh;
     flex-direction: column;
-    min-height: 0;
     padding: 0 4px;
   }
   .steps {

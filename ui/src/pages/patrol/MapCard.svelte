@@ -22,7 +22,7 @@
   const { task, wide }: { task: Task; /** it has the whole screen, and does not fold */ wide: boolean } = $props();
 
   /** The least height of the card for a map, and for the lines below the map, in px. */
-  const [forMap, forFoot] = [200, 300];
+  const [forMap, forFoot] = [230, 300];
 
   const { desk, incident: i, searcher, map, caller, over } = $derived(task);
   let room = $state(forFoot);
@@ -30,7 +30,7 @@
   const meeting = $derived(i.team?.meeting?.place);
   /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
   const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : task.leads && Boolean(i.team?.drawn));
-  const route = routeTo(() => desk, () => caller ?? (over || arrived ? undefined : (searcher.goal ?? i.place)), () => ((caller ?? searcher.goal) ? undefined : i));
+  const route = routeTo(() => desk, () => caller ?? (over || arrived ? undefined : (task.goal ?? i.place)), () => (task.goal ? undefined : i));
   const doing = $derived.by(() => {
     if (task.step === 'released' && i.mine?.reason === 'enough') return say('phone.end.enough.why');
     if (task.step) return say(`phone.now.${task.step}`);
@@ -51,7 +51,7 @@
   <div class="view" class:folded>
     {#if folded}
       <button type="button" class="plain open" onclick={() => (task.mapWanted = true)}>
-        {#if !task.tabbed}{@render title()}{/if}
+        {#if !task.tabbed || searcher.sector}{@render title()}{/if}
         <TimerLink {task} text />
         <strong class="link">{say('sheet.map.open')} <span aria-hidden="true">›</span></strong>
       </button>
@@ -59,7 +59,7 @@
     {:else}<div class="head">{@render title()}{#if !wide}<TimerLink {task} offers />{/if}</div>{/if}
     {#key folded}
       <div class="map" hidden={folded && task.tabbed}>
-        <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={caller ?? searcher.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
+        <CountyMap county={desk.county} incidents={[{ ...i, place: task.landmark ?? i.place }]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={task.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
       </div>
     {/key}
   </div>
@@ -76,7 +76,7 @@
   {/if}
 {/snippet}
 
-<div class="card" class:tabbed={task.tabbed} bind:clientHeight={room}>
+<div class="card" class:tabbed={task.tabbed} class:sector={searcher.sector} bind:clientHeight={room}>
   {#if task.tabbed}
     <Tabs {tabs} bind:open={task.tab}>
       {#if task.tab === 'map'}{@render view()}
@@ -97,6 +97,9 @@
   }
   .tabbed {
     min-height: 88px;
+  }
+  .tabbed.sector {
+    min-height: 116px;
   }
   .view,
   .list {

@@ -56,7 +56,7 @@
 </script>
 
 {#snippet details()}
-  <p><strong>{whereWords(desk, i.place)}</strong> · {agoWords(i.raised_at, clock.now)}</p>
+  <p><strong>{whereWords(desk, task.landmark ?? i.place)}</strong> · {agoWords(i.raised_at, clock.now)}</p>
   {#if i.note && !task.matter}<p class="note"><Written text={i.note} /></p>{/if}
   <Told {task} />
   {#if !task.over && (!task.referred || i.alarm?.open)}<DoDont card={i.card} />{/if}
@@ -88,7 +88,7 @@
         {:else if sheet === 'lead'}<Lead {desk} incident={i} map={task.map} />
         {:else if sheet === 'way'}
           {#if (task.step === 'accepted' || task.step === 'en_route') && i.may?.includes('travel_chosen')}<TravelChoice {desk} incident={i} />{/if}
-          <Navigate place={task.caller ?? searcher.goal ?? i.place} />
+          <Navigate place={task.goal ?? i.place} />
         {:else if sheet === 'timer'}<SetTimer {desk} incident={i} done={close} />
         {:else if sheet === 'ground'}<MarkGround {desk} incident={i} done={close} />
         {:else if sheet === 'timeline'}<PagedTimeline {desk} incident={i} turns={i.turns} />

@@ -24,7 +24,10 @@
   }
 </script>
 
+{#snippet words()}<label>{say('report.where')} <small class="quiet">{readers}</small><input bind:value={where.words} maxlength="200" autocomplete="off" /></label>{/snippet}
+
 {#if !reports.asksVillage}
+  {#if typed}{@render words()}{/if}
   <div class="where">
     <p>{say('kiosk.confirm.where')}：<strong>{stands}</strong></p>
     <button type="button" aria-expanded={open} onclick={correct}>{say(open ? 'report.asbefore' : 'report.elsewhere')}</button>
@@ -42,7 +45,7 @@
     </select>
   </label>
 {/if}
-{#if open || typed || reports.asksVillage}<label>{say('report.where')} <small class="quiet">{readers}</small><input bind:value={where.words} maxlength="200" autocomplete="off" /></label>{/if}
+{#if (open && !typed) || reports.asksVillage}{@render words()}{/if}
 {#if open || reports.asksVillage}
   {#if where.own}
     {@const accuracy = where.own.radius ?? 0}

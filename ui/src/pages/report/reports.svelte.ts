@@ -5,7 +5,7 @@ import type { Item } from '../../lib/outbox/outbox.svelte';
 import { device, readJSON, writeJSON } from '../../lib/browser/storage';
 import { streetsAt, type Street } from '../../lib/geo/streets';
 import { Visit, type Call } from '../kiosk/visit.svelte';
-import { unplacedWords } from '../kiosk/whereabouts';
+import { unplacedWords } from '../../lib/county/unplaced';
 import { Where } from './where.svelte';
 
 const offices = ['police_post', 'township_centre', 'county_centre'];
