@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"hivemesh/alerts"
@@ -70,6 +71,7 @@ func (w wired) send(want int, method, url, body string, header ...string) (locat
 
 func (w wired) hasRaised(want int) (all []*alerts.Incident) {
 	w.t.Helper()
+	synctest.Wait() // the view is published after the answer
 	for _, i := range w.nodes[xinzhuang].view.Open() {
 		if i.RaisedBy == w.input.ID.Person() {
 			all = append(all, i)
