@@ -149,7 +149,7 @@ func TestMistakesStandAtTheirFieldsInChinese(t *testing.T) {
 	}{
 		{[]string{"set categories fire rings 1.5"}, "火情 · 报警范围：第一圈：不到 50 米"},
 		{[]string{"set categories fire rings 3km,800m"}, "火情 · 报警范围：第二圈必须比第一圈大"},
-		{in("traffic", "rings=", "问题1的回答给赶来的人看=否"), "交通事故 · 问题2的回答给赶来的人看：这个类别上报时的回答"},
+		{in("traffic", "rings=", "问题1的回答给赶来的人看=否", "问题2的回答给赶来的人看=否"), "交通事故 · 问题3的回答给赶来的人看：这个类别上报时的回答"},
 		{[]string{"set categories fire wakes"}, "火情 · 叫醒谁：有报警范围"},
 		{[]string{"set categories fire card.what"}, "火情 · 发生了什么：会报警的类别"},
 		{[]string{"set categories fire wanted 五"}, "火情 · 需要人数：请填 0 到 1000"},
