@@ -275,7 +275,7 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		i.markClosing(s.Departments, who.Kind)
 	}
 	s.Conversations = r.shownConversations(who, class, i)
-	if s.Chase = r.ChaseOf(i).shown(r.seesTeam(who, class, i)); s.Chase != nil {
+	if s.Chase = r.ChaseOf(i).shown(r.seesTeam(who, class, i), inTeam(who, class, i)); s.Chase != nil {
 		s.LastSeen = r.shownLastSeen(i)
 		if !Full(class) {
 			s.Chase.Towards = "" // an officer may have written it

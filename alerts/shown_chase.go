@@ -2,8 +2,8 @@ package alerts
 
 import "slices"
 
-// ShownChase is the chase ring as one disclosure class may see it. The public sees the ring and the heading, which
-// say where to look. Clues are visible only with full access, and their places to the leader.
+// ShownChase is the chase ring as one disclosure class may see it. The public sees the ring, because it decides who
+// is called. Clues are visible only with full access, and their places to the leader. Whoever has accepted also gets the heading.
 type ShownChase struct {
 	From        Point       `json:"from" doc:"where the person looked for was last seen"`
 	Event       Hash        `json:"event" doc:"the clue with that sighting, otherwise the raising event"`
@@ -34,21 +34,24 @@ type ShownMark struct {
 	Since    bool    `json:"since,omitempty" doc:"searched since the last sighting: excluded from the ring, shrinking at speed"`
 }
 
-func (c *Chase) shown(full bool) *ShownChase {
+func (c *Chase) shown(full, searcher bool) *ShownChase {
 	if c == nil {
 		return nil
 	}
 	s := &ShownChase{
 		From: c.From.At, Event: c.From.Event, Raise: c.From.Raise, At: Stamp(c.From.Time), Radius: c.Radius(c.From.Time), Speed: c.Speed, Travel: c.Travel,
-		Heading: c.From.Heading, Witnessed: c.witnessed, Way: c.way, Struck: c.struck,
+		Witnessed: c.witnessed, Way: c.way, Struck: c.struck,
 	}
 	if c.From.fromReport() {
-		s.HeadStart = int(goneBeforeReport.Minutes())
+		s.Heading, s.HeadStart = c.From.Heading, int(goneBeforeReport.Minutes())
+	}
+	if searcher {
+		s.Heading = c.From.Heading
 	}
 	if !full {
 		return s
 	}
-	s.TravelKnown, s.Towards = c.TravelKnown, c.From.Towards
+	s.TravelKnown, s.Heading, s.Towards = c.TravelKnown, c.From.Heading, c.From.Towards
 	for k := range c.Sightings {
 		if m := &c.Sightings[k]; !m.Raise && !m.Last {
 			s.Sightings = slices.Grow(s.Sightings, len(c.Sightings)-k)

@@ -88,8 +88,9 @@ func TestTheWayHoldsWhileSightingsAgree(t *testing.T) {
 	if c := s.chase(); c.From.At != far || c.From.Heading != "s" || c.Travel != ByCar {
 		t.Errorf("seen further south: %+v", c)
 	}
+	s.tell(Accepted, "village", "vol", &Responded{Step: KindAccepted})
 	if shown, _ := s.rules.Redact(storySubject("vol"), s.now()); shown.Chase.Heading != "s" || shown.Chase.Sightings != nil {
-		t.Errorf("a volunteer is shown %+v, want the direction and no clues", shown.Chase)
+		t.Errorf("a searcher is shown %+v, want the direction and no clues", shown.Chase)
 	}
 	s.saw(true, offFrom(far, 500, 0), 0)
 	if from := s.chase().From; from.Heading != "" {
