@@ -116,6 +116,7 @@ var allowedImports = map[string][]string{
 	"node/internal/audience":      {"alerts", "node/api"},
 	"node/internal/rights":        {"alerts", "node/access", "node/internal/audience"},
 	"node/internal/accessline":    {"alerts"},
+	"node/internal/asked":         {"alerts"},
 	"node/internal/share":         {"alerts"},
 	"node/internal/news":          {"alerts"},
 	"node/internal/personchange":  {"alerts", "node/api"},

@@ -56,7 +56,7 @@ var belowRooms = []string{
 	"node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/history", "node/notifiers", "node/notifiers/ntfy", "node/notifiers/robot", "node/release", "node/sheet", "node/textfile",
 	"node/notifiers/modem",
 	"node/internal/audience", "node/internal/conceal", "node/internal/news", "node/internal/personchange", "node/internal/rulesform", "node/internal/share",
-	"node/internal/rights",
+	"node/internal/asked", "node/internal/rights",
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
 	"node/internal/acme", "node/internal/geofile", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
 	"node/internal/accessline", "node/internal/agreed",

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/asked"
 )
 
 // The first words of a message tell a real alarm from a drill.
@@ -72,6 +73,15 @@ func (n Notice) For(s alerts.Summons) Notice {
 		n.Mark += "点名请你："
 	}
 	return n
+}
+
+// Asking is the title of a message to somebody who is asked, and not summoned.
+func (n Notice) Asking(why asked.Reason) string {
+	words := [...]string{asked.Turn: "请您来办：", asked.Mediation: "请您调解：", asked.Referral: "转给您单位：", asked.Reopening: "要重办："}
+	if n.Mark == alarmMark {
+		n.Mark = taskMark
+	}
+	return n.Mark + words[why] + n.What
 }
 
 // Correction is the title of a message about a corrected category or place.

@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/asked"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/notifiers/ntfy"
 )
@@ -122,8 +123,20 @@ func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alert
 		m.Priority = ringsOn
 	case i.Grade == alerts.Grade3:
 		m.Priority = popsUp
+	case asked.Small(p.bell.County.Rules(), i):
+		m.ID, m.Click = messageID(s.who.Person, madeIn(i, summons.Event), bell.Key(summons)), p.bell.Link(s.who.Home, i.ID)
 	}
 	return m
+}
+
+// madeIn returns the incident that has an event: i, or one merged into it.
+func madeIn(i *alerts.Incident, event alerts.Hash) alerts.IncidentID {
+	for _, m := range i.MergedIncidents {
+		if m.Line(event) != nil {
+			return m.ID
+		}
+	}
+	return i.ID
 }
 
 // laterMessage returns the end, a correction, or the receipt for a button; one without an id if there is none. The first two

@@ -105,6 +105,8 @@ func (p *Pusher) Start() {
 		p.track(i)
 	}
 	p.running.Go(p.run)
+	requests := &requester{bell: p.bell, server: p.server, phones: map[ntfy.Key]*phone{}}
+	p.running.Go(func() { requests.run(p.stop) })
 }
 
 // Close ends all subscriptions.
@@ -206,7 +208,7 @@ func (p *Pusher) push(in alerts.IncidentID) {
 		return
 	}
 	orders := p.ordersOf(i)
-	for _, s := range p.subscribers {
+	for _, s := range p.concernedLocked(i, one) {
 		if !p.server.Listens(s.key) {
 			continue // it has gone since the last refresh, and the desk must not be told that it was sent anything
 		}
@@ -217,6 +219,32 @@ func (p *Pusher) push(in alerts.IncidentID) {
 			p.server.Deliver(s.key, m)
 		}
 	}
+}
+
+// concernedLocked returns the subscribers who may be sent anything of an incident. A county has hundreds of open rounds, and each
+// concerns one person.
+func (p *Pusher) concernedLocked(i *alerts.Incident, one *incident) map[ntfy.Key]*subscriber {
+	if len(i.Waves)+len(i.Support) > 0 {
+		return p.subscribers
+	}
+	keys, people := slices.Collect(maps.Keys(one.sent)), slices.Collect(maps.Keys(i.Answers))
+	for _, a := range i.Assigned {
+		people = append(people, a.Person)
+	}
+	for _, id := range people {
+		if contact, _ := p.bell.People.Contact(id); contact.Bell != nil {
+			for _, a := range contact.Bell.Push {
+				keys = append(keys, a.Hash)
+			}
+		}
+	}
+	out := map[ntfy.Key]*subscriber{}
+	for _, k := range keys {
+		if s := p.subscribers[k]; s != nil {
+			out[k] = s
+		}
+	}
+	return out
 }
 
 // refresh brings the subscribers up to date, drops those whose address has ended, and returns the incidents to look at again.

@@ -1,6 +1,7 @@
 package push
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"net/http/httptest"
@@ -10,9 +11,12 @@ import (
 	"testing/synctest"
 	"time"
 
+	"go.uber.org/zap"
+
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/monitor"
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/roomtest"
 	"hivemesh/node/internal/roomtest/lower"
@@ -20,7 +24,10 @@ import (
 	"hivemesh/node/notifiers/ntfy"
 )
 
-const fire = "【蜂巢报警】附近发生火情（辛屯村）"
+const (
+	fire  = "【蜂巢报警】附近发生火情（辛屯村）"
+	pages = "https://post.example"
+)
 
 // post pushes to vol-gao, whose app asks for all that is current and drops what it has, as the real one does.
 type post struct {
@@ -36,20 +43,26 @@ func atThePost(t *testing.T, f func(*post)) {
 	synctest.Test(t, func(t *testing.T) {
 		p := &post{Cluster: roomtest.New(t, roomtest.Post), t: t, key: ntfy.KeyOf(ntfy.NewTopic()), has: map[string]bool{}}
 		p.Rooms = lower.Open(t, p.Cluster, p.Cluster)
-		p.pusher = New(Config{
-			Secret: tokens.Secret(p.Identity, "buttons"), Peer: p, Monitor: p.Monitor,
-			Presence: presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: p.Monitor}),
-			Bell: bell.New(bell.Config{
-				Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
-				PagesOf: func(alerts.StationID) string { return "" },
-			}),
-		})
-		p.pusher.Start()
-		defer p.pusher.Close()
+		p.pusher = p.startPusher()
 		p.change(api.PersonChange{AddPush: &[]alerts.PushAddress{{Hash: p.key, Device: "phone", Since: time.Now()}}})
 		time.Sleep(time.Second)
 		f(p)
 	})
+}
+
+func (p *post) startPusher() *Pusher {
+	metrics := monitor.New(roomtest.Post, zap.NewNop())
+	pusher := New(Config{
+		Secret: tokens.Secret(p.Identity, "buttons"), Peer: p, Monitor: metrics,
+		Presence: presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: metrics}),
+		Bell: bell.New(bell.Config{
+			Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
+			PagesOf: func(alerts.StationID) string { return pages },
+		}),
+	})
+	pusher.Start()
+	p.t.Cleanup(func() { pusher.Close() })
+	return pusher
 }
 
 // GovernAfter records a change of people.
@@ -61,8 +74,9 @@ func (*post) AwaitRecord(context.Context, func() bool) bool { return false }
 
 func (p *post) change(c api.PersonChange) {
 	p.t.Helper()
-	c.ID = "vol-gao"
-	if _, err := p.People.Change(p.t.Context(), p, p.Subject("admin-yu"), "", roomtest.Box, []api.PersonChange{c}); err != nil {
+	c.ID = cmp.Or(c.ID, "vol-gao")
+	home, _ := p.People.ListedHome(c.ID)
+	if _, err := p.People.Change(p.t.Context(), p, p.Subject("admin-yu"), "", home, []api.PersonChange{c}); err != nil {
 		p.t.Fatal(err)
 	}
 	p.People.UsePeople()

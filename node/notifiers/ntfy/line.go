@@ -10,8 +10,8 @@ import (
 // maxActions is how many buttons Android shows.
 const maxActions = 3
 
-// line is one event as the app reads it. It has no "click" and no "sequence_id", and an action has no "clear": each of
-// them can remove a ringing notification while its sound goes on, with nothing left to swipe away.
+// line is one event as the app reads it. An action has no "clear": that can remove a ringing notification while its
+// sound goes on, with nothing left to swipe away.
 type line struct {
 	ID       string       `json:"id"`
 	Time     int64        `json:"time"` // Unix seconds
@@ -21,6 +21,8 @@ type line struct {
 	Message  *string      `json:"message,omitempty"` // the app needs it in every message, even an empty one
 	Priority int          `json:"priority,omitempty"`
 	Actions  []lineAction `json:"actions,omitempty"`
+	Click    string       `json:"click,omitempty"`
+	Sequence string       `json:"sequence_id,omitempty"`
 }
 
 type lineAction struct {
@@ -44,6 +46,7 @@ func (s *Server) eventLine(event string, topics []topic) []byte {
 // messageLine encodes a message for a subscriber who connected to origin.
 func messageLine(m addressed, origin string) []byte {
 	l := line{ID: m.ID, Time: m.Time.Unix(), Event: "message", Topic: m.topic, Title: m.Title, Message: &m.Text, Priority: m.Priority}
+	l.Click, l.Sequence = m.Click, m.Sequence
 	for k, a := range m.Actions[:min(len(m.Actions), maxActions)] {
 		action := lineAction{ID: m.ID + "-" + strconv.Itoa(k), Action: "view", Label: a.Label, URL: a.Path}
 		if strings.HasPrefix(a.Path, "/") {

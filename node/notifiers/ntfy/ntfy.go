@@ -57,6 +57,10 @@ type Message struct {
 	Title, Text string
 	Priority    int      // 1 (silent) to 5 (may ring without end); 0 is the app's default, 3
 	Actions     []Action // the first three are sent
+
+	// Neither is for a message that may ring without end: each can remove the notification while its sound goes on.
+	Click    string // the URL that a touch opens
+	Sequence string // the notification replaces an earlier one with the same sequence from the same station
 }
 
 // Source knows the subscribers and their messages. It is called from many goroutines, and may call the Server.

@@ -1,0 +1,59 @@
+package asked
+
+import (
+	"reflect"
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// Table remembers who is asked, so that a person and an incident are compared again only when one of them, the turn or the rules
+// have changed. The zero value is ready. It is for one goroutine.
+type Table struct {
+	people    map[alerts.PersonID]alerts.Subject
+	incidents map[*alerts.Incident]*waiting // an incident that has changed is another one
+}
+
+// Requests returns what the open incidents ask of each of the people now. It keeps the map of people.
+func (t *Table) Requests(r *alerts.Rules, open []*alerts.Incident, people map[alerts.PersonID]alerts.Subject, now time.Time) map[alerts.PersonID][]Request {
+	changed := map[alerts.PersonID]alerts.Subject{}
+	for id, who := range people {
+		if !reflect.DeepEqual(who, t.people[id]) {
+			changed[id] = who
+		}
+	}
+	incidents, out := make(map[*alerts.Incident]*waiting, len(open)), map[alerts.PersonID][]Request{}
+	for _, i := range open {
+		w, among := t.incidents[i], changed
+		if w == nil || w.outdated(r, now) {
+			w, among = newWaiting(r, i, now), people
+		}
+		w.ask(among)
+		incidents[i] = w
+		for id, q := range w.requests {
+			if _, here := people[id]; here {
+				out[id] = append(out[id], q)
+			}
+		}
+	}
+	t.people, t.incidents = people, incidents
+	return out
+}
+
+func (w *waiting) outdated(r *alerts.Rules, now time.Time) bool {
+	return w.rules != r || !w.nextTurn.IsZero() && !now.Before(w.nextTurn)
+}
+
+// ask brings the requests of some people up to date.
+func (w *waiting) ask(people map[alerts.PersonID]alerts.Subject) {
+	if len(w.turns)+len(w.referrals) == 0 && w.mediation == nil && w.reopened == nil {
+		return
+	}
+	for id, who := range people {
+		if q, ok := w.requestFor(who); ok {
+			w.requests[id] = q
+		} else {
+			delete(w.requests, id)
+		}
+	}
+}
