@@ -5,7 +5,7 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { deliveries } from './column.js';
 import { select } from './desk.js';
-import { beFirst, enrolUpToBell, invite, phone } from './enrol.js';
+import { agree, beFirst, enrolUpToBell, invite, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { onDuty } from './seats.js';
 import { shot } from './shots.js';
@@ -190,7 +190,7 @@ test("a text's link opens its alarm on her phone, and nothing in another browser
   await xu.goto(link);
   await xu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
   await xu.goto(county.at('hancun-post', '/patrol#00000000'));
-  await xu.getByText('看不到报警 0000 0000：可能已经结束').waitFor();
+  await xu.getByText('看不到 0000 0000 这件事：可能已经结束').waitFor();
   await look(xu, 'link-unseen');
 
   // She enrolled at the post, and her text names her village.
@@ -259,6 +259,33 @@ test('somebody who is still at the scene can call for support after the alarm ha
   await me.post(events, { kind: 'support_requested' });
   await dispatch.getByRole('alert').filter({ hasText: '王强' }).getByRole('button', { name: '查看' }).click(); // the header names one call
   await dispatch.getByRole('alert').filter({ hasText: '刘洋 请求支援' }).waitFor();
+});
+
+test('a member of the errands group sets up the push, and a touch on it opens the errand', async () => {
+  const qiao = await at(redmi);
+  await admin.reload();
+  await qiao.goto((await invite(admin, { name: '乔桂香', station: '张永村站', role: '民事服务组' })).link);
+  await agree(qiao);
+  await press(qiao, /^(下一步|以后再说)$/);
+  await press(qiao, '装好了');
+  const messages = await subscribe(await qiao.getByRole('link', { name: '在 ntfy 里打开' }).getAttribute('href'));
+  await (await county.as('disp-li')).post('/v1/alerts', { category: 'errand', note: '帮李奶奶取药', place: { lon: 116.4956, lat: 39.3204 } });
+  for (const name of ['下一步', '改好了']) await press(qiao, name);
+  await look(qiao, 'asked-test');
+  await press(qiao, '完成');
+  await qiao.getByRole('link', { name: '开始使用' }).click();
+  await press(qiao, /^乔桂香/);
+  await qiao.getByRole('button', { name: /锁屏响铃.*已设置/ }).waitFor();
+  await qiao.getByRole('button', { name: '免打扰和休息日' }).waitFor();
+  await look(qiao, 'asked-device');
+
+  const push = await until(() => messages[0]);
+  assert.match(push.title, /请您来办：跑腿代办/);
+  await qiao.goto('about:blank');
+  await qiao.goto(push.click);
+  await qiao.getByRole('button', { name: '我来办' }).waitFor();
+  await qiao.getByText('帮李奶奶取药').waitFor();
+  await look(qiao, 'asked-opened');
 });
 
 test('an admin signs her up for calls for help', async () => {

@@ -166,6 +166,15 @@ func TestWhoIsNotAskedIsNotPushed(t *testing.T) {
 			in := p.report("villager-ren", alerts.Raised{Category: "dispute"})
 			p.desk(in, &alerts.Asked{Answers: map[string]string{"blows": "home", "first": "village"}})
 		},
+		"another has the shift": func(p *post) {
+			now := time.Now().Truncate(time.Hour).UTC()
+			change, end := now.Add(8*time.Hour), now.Add(16*time.Hour)
+			p.Record(roomtest.Post, "admin-yu", alerts.DirectoryID, &alerts.RosterPlanned{Post: roomtest.Post, From: now, Until: end, Slots: []alerts.Slot{
+				{Person: "aux-chen", Duty: "patrol", From: now, Until: change}, {Person: "grid-zhou", Duty: "patrol", From: change, Until: end},
+			}})
+			p.People.UsePeople()
+			p.brokenLamp()
+		},
 		"she has left": func(p *post) {
 			p.brokenLamp()
 			p.Record(roomtest.Post, "admin-yu", alerts.DirectoryID, &alerts.AccessEnded{Person: "grid-zhou"})

@@ -4,7 +4,8 @@
 
   // Asks whether each of the test's two messages was heard, and says what to set if not. The app plays the first one itself, so it
   // rings even where the phone mutes the app's notifications.
-  const messages = ['loud', 'quiet'] as const;
+  const { alarms }: { alarms: boolean } = $props();
+  const messages = $derived<('loud' | 'quiet')[]>(alarms ? ['loud', 'quiet'] : ['quiet']);
   const heard = $state<{ loud?: boolean; quiet?: boolean }>({});
 </script>
 
@@ -16,7 +17,7 @@
   </fieldset>
   {#if heard[m] === false}
     <p class="notice" role="alert" {@attach (p) => p.scrollIntoView({ block: 'nearest' })}>
-      {say(`bell.silent.${m}`)}
+      {#if alarms}{say(`bell.silent.${m}`)}{/if}
       {#if m === 'loud'}{say('bell.app.insist')} {say('bell.app.volume')}{:else}{say(makeOf() === 'xiaomi' ? 'bell.notify.xiaomi' : 'bell.notify.other')}{/if}
       {say(`bell.silent.${m}.then`)}
     </p>

@@ -3,6 +3,7 @@
   import { say } from '../words/words.svelte';
 
   // The settings without which ntfy sounds only once, is muted, or is stopped by the phone. A page can neither make nor read them.
+  const { alarms }: { alarms: boolean } = $props();
   let make = $state(makeOf());
 </script>
 
@@ -13,7 +14,7 @@
   </select>
 </label>
 <ol>
-  <li><strong>{say('bell.app')}</strong>{say('bell.app.insist')} {say('bell.app.volume')}</li>
+  {#if alarms}<li><strong>{say('bell.app')}</strong>{say('bell.app.insist')} {say('bell.app.volume')}</li>{/if}
   <li><strong>{say('bell.notify')}</strong>{say(make === 'xiaomi' ? 'bell.notify.xiaomi' : 'bell.notify.other')}</li>
   <li><strong>{say('bell.start')}</strong>{say(`bell.start.${make}`)}</li>
   <li><strong>{say('bell.battery')}</strong>{say(`bell.battery.${make}`)}</li>

@@ -12,7 +12,8 @@
   import BellSettings from './BellSettings.svelte';
 
   // Sets up ringing on a locked phone, during enrolment or later. A phone that has an address starts at the test.
-  const { bell, done }: { bell: Bell; done: () => void } = $props();
+  // alarms: false for somebody who is only ever asked about small matters.
+  const { bell, alarms, done }: { bell: Bell; alarms: boolean; done: () => void } = $props();
 
   const steps = ['install', 'link', 'settings', 'test'] as const;
   type Step = (typeof steps)[number];
@@ -62,13 +63,14 @@
 
 <div class="setup">
   {#if without}
-    <p><strong>{say(`bell.no.${without}`)}</strong></p>
-    {#if bell.view}<p class:notice={!bell.view.has_number}>{say(bell.view.has_number ? 'bell.number' : 'bell.number.none')}</p>{/if}
+    {#if alarms}<p><strong>{say(`bell.no.${without}`)}</strong></p>{/if}
+    <p>{say('bell.asked.no')}</p>
+    {#if alarms && bell.view}<p class:notice={!bell.view.has_number}>{say(bell.view.has_number ? 'bell.number' : 'bell.number.none')}</p>{/if}
     <button type="button" class="act" onclick={done}>{say('app.ok')}</button>
   {:else}
     <h2 tabindex="-1" bind:this={heading}><span class="quiet figures">{steps.indexOf(step) + 1}/{steps.length}</span> {say(`bell.step.${step}`)}</h2>
     {#if step === 'install'}
-      <p>{say('bell.why')}</p>
+      <p>{say('bell.why')} {say('bell.asked')}</p>
       <p>{say('bell.install')} {say('bell.install.allow')}</p>
       <button type="button" class="act" disabled={bell.busy} onclick={installed}>{say('bell.install.done')}</button>
     {:else if step === 'link'}
@@ -81,16 +83,16 @@
       {@render connection()}
       <button type="button" class:act={listening} onclick={() => go('settings')}>{say('enrol.next')}</button>
     {:else if step === 'settings'}
-      <BellSettings />
+      <BellSettings {alarms} />
       <button type="button" class="act" onclick={() => go('test')}>{say('bell.settings.done')}</button>
     {:else}
       {@render connection()}
-      <p><strong>{say('bell.stop')}</strong></p>
+      <p><strong>{say(alarms ? 'bell.stop' : 'bell.asked.test')}</strong></p>
       <button type="button" class="act" disabled={bell.busy} onclick={() => test(0)}>{say('bell.test.now')}</button>
       <p>{say('bell.test.why')}</p>
       <button type="button" disabled={bell.busy} onclick={() => test(lockedFor)}>{say('bell.test.later')}</button>
       {#if tested}<p class="notice" role="status">{tested}</p>{/if}
-      {#if asks}<BellHeard />{/if}
+      {#if asks}<BellHeard {alarms} />{/if}
     {/if}
     <Trouble said={bell.trouble} />
     <div class="foot">

@@ -15,14 +15,14 @@
   import Trouble from '../../parts/Trouble.svelte';
 
   // Set-up after enrolment: sound, location, home screen, a test alarm, and the bell. Only the test alarm is mandatory.
-  // Whoever hears no alarm needs the home screen alone.
+  // Whoever hears no alarm needs only the home screen, and the bell for what is asked of him.
   const { enrolment }: { enrolment: Enrolment } = $props();
 
   const there = $derived(workplace(enrolment.card?.person));
-  /** A kiosk is never locked, and nothing rings for a department. */
-  const rung = $derived(there !== '/kiosk' && !isOfDepartment(enrolment.card?.person));
+  /** A kiosk is never locked. */
+  const rung = $derived(there !== '/kiosk');
   const quiet = $derived(hearsNoAlarm(enrolment.card?.person));
-  const steps = $derived(quiet ? (isInstalled() ? [] : ['install']) : ['sound', 'place', 'install', 'test', ...(rung ? ['bell'] : [])]);
+  const steps = $derived(quiet ? (isInstalled() ? ['bell'] : ['install', 'bell']) : ['sound', 'place', 'install', 'test', ...(rung ? ['bell'] : [])]);
   let at = $state(0);
   let played = $state(0);
   let refused = $state(false);
@@ -77,7 +77,7 @@
 <h1 tabindex="-1" bind:this={head}>{say(`ready.${step ?? 'done'}` as Key)}</h1>
 {#if !step}
   <section class="card">
-    <p>{say(quiet ? 'group.ready' : 'ready.done.means')}</p>
+    <p>{say(quiet ? (bell.setUp ? 'bell.asked.ready' : 'group.ready') : 'ready.done.means')}</p>
     {#if !quiet}<p class="quiet">{say(bell.setUp ? 'bell.ready' : 'ready.locked')}</p>{/if}
     <a class="go" href={there}>{say('enrol.go')}</a>
   </section>
@@ -114,7 +114,7 @@
         <button type="button" class="act" onclick={next}>{say('enrol.next')}</button>
       {/if}
     {:else if step === 'bell'}
-      <BellSetup {bell} done={next} />
+      <BellSetup {bell} alarms={!quiet && !isOfDepartment(enrolment.card?.person)} done={next} />
     {:else}
       <p>{say('ready.test.why')}</p>
       <Trouble said={enrolment.trouble} />

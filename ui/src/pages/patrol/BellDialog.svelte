@@ -4,6 +4,7 @@
   import BellSetup from '../../parts/BellSetup.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { say } from '../../words/words.svelte';
+  import { isNeverRung } from './phone';
   import RestForm from './RestForm.svelte';
 
   // Both parts start from the current settings: an old copy would replace an address that works, or undo a change.
@@ -24,7 +25,7 @@
   {:else if !desk.bell.view}
     <p class="notice" role="alert">{say('bell.why.posts')}</p>
   {:else if part === 'bell'}
-    <BellSetup bell={desk.bell} done={close} />
+    <BellSetup bell={desk.bell} alarms={!isNeverRung(desk)} done={close} />
   {:else}
     <RestForm {desk} rest={desk.bell.view.rest} />
   {/if}

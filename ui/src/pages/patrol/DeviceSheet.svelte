@@ -91,14 +91,12 @@
       {#each others as d (d)}
         <button type="button" onclick={() => show(d)}>{say('device.show', { person: d.session.person?.name ?? '' })}</button>
       {/each}
-      {#if rung}
-        {#if carded}
-          <button type="button" onclick={() => (bell = 'bell')}>
-            {say('bell.title')}{#if desk.bell.view && !withoutPush()}&nbsp;· {say(desk.bell.setUp ? 'bell.state.set' : 'bell.state.none')}{/if}
-          </button>
-        {/if}
-        <button type="button" onclick={() => (bell = 'rest')}>{say('rest.title')}</button>
+      {#if carded}
+        <button type="button" onclick={() => (bell = 'bell')}>
+          {say('bell.title')}{#if desk.bell.view && !withoutPush()}&nbsp;· {say(desk.bell.setUp ? 'bell.state.set' : 'bell.state.none')}{/if}
+        </button>
       {/if}
+      <button type="button" onclick={() => (bell = 'rest')}>{say('rest.title')}</button>
       <button type="button" onclick={() => (held = true)}>{say('held.title')}</button>
       {#if carded}
         {#if desk.bell.others.length > 0}<button type="button" onclick={() => (addresses = true)}>{say('address.title')} · {desk.bell.others.length}</button>{/if}

@@ -64,8 +64,8 @@
   <main class:mapped>
     {#if !isNeverRung(desk)}
       {#if desk.own.duty}<OwnPosition own={desk.own} />{:else}<p class="quiet">{say('phone.duty.off')}</p>{/if}
-      <RestLine {desk} />
     {/if}
+    {#if !isNeverRung(desk) || desk.bell.view?.resting}<RestLine {desk} />{/if}
     <IncidentList {desk} incidents={listed} {tasks} {ended} {select} />
     <Reviews {desk} />
     <BulletinButton {desk} open={() => open('bulletin')} />

@@ -1,11 +1,11 @@
 import type { zhBell } from '../zh/bell';
 
 export const enBell: Record<keyof typeof zhBell, string> = {
-  'linked.looking': 'Looking for alarm {n} from the text…',
-  'linked.unseen': 'Alarm {n} cannot be shown: it may have ended, or you may not see it.',
-  'linked.offline': 'No station answers, so alarm {n} cannot be shown.',
-  'linked.reply': 'To answer, reply to the text with the digits that it names, or press a button on the notification.',
-  'linked.stranger': 'This browser is not enrolled and cannot show alarm {n}',
+  'linked.looking': 'Looking for incident {n}…',
+  'linked.unseen': 'Incident {n} cannot be shown: it may have ended, or you may not see it.',
+  'linked.offline': 'No station answers, so incident {n} cannot be shown.',
+  'linked.reply': 'To answer an alarm, reply to the text with the digits that it names, or press a button on the notification.',
+  'linked.stranger': 'This browser is not enrolled and cannot show incident {n}',
   'linked.home': 'For the details, open HiveMesh from the home screen, or use the browser in which you enrolled.',
   'linked.elsewhere': 'If you enrolled in this browser, choose the station where you did:',
   'linked.at': 'Open at {station}',
@@ -19,6 +19,10 @@ export const enBell: Record<keyof typeof zhBell, string> = {
   'bell.step.settings': 'Change a few settings',
   'bell.step.test': 'Try it on the locked phone',
   'bell.why': 'A web page cannot ring on a locked phone. The free app ntfy can.',
+  'bell.asked': 'When you are asked about a small matter, you get one quiet notification.',
+  'bell.asked.no': 'This phone is not notified of small matters, so open the page every day.',
+  'bell.asked.test': 'The test has two messages. You only need to hear the second.',
+  'bell.asked.ready': 'When you are asked, ntfy notifies you once, and a touch opens the matter. Touch your name to set quiet hours.',
   'bell.install': 'Ask the station’s admin for the app (its F-Droid build). It is for Android only, and this page offers no download.',
   'bell.install.allow': 'Open it once and allow its notifications.',
   'bell.install.done': 'It is installed',

@@ -96,7 +96,7 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.pill.off': 'Off duty',
   'phone.pill.unheard': 'Silent',
   'phone.pill.offline': 'Offline',
-  'phone.duty.never': 'What you are asked to do is listed on the first page. Nothing rings.',
+  'phone.duty.never': 'What you are asked to do is listed on the first page. Set up “Ring when locked” to be notified once of each.',
   'phone.map.hide': 'Hide the map',
   'phone.group.alarms': 'Alarms',
   'phone.group.untaken': 'Not yet taken',

@@ -95,7 +95,7 @@ export const zhPhone = {
   'phone.pill.off': '未值守',
   'phone.pill.unheard': '不会响',
   'phone.pill.offline': '没连上',
-  'phone.duty.never': '请您办的事列在首页，不响铃',
+  'phone.duty.never': '请您办的事列在首页。设好“锁屏响铃”，每件提醒一次',
   'phone.map.hide': '收起地图',
   'phone.group.alarms': '急事',
   'phone.group.untaken': '还没人接',
