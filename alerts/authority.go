@@ -178,8 +178,8 @@ func (r *Rules) ClassOf(who Subject, i *Incident) string {
 	case r.own(who, i), len(r.Departments(who, i)) > 0, r.ringsBack(who, i), r.seesForTimer(who, i):
 		return classCard + ":" + string(who.Person)
 	case r.toldVillage(who, i):
-		if i.spoke(who.Person) || r.inOwnStreet(who, i) {
-			return classCard + ":" + string(who.Person) // the thread marks their own words, and mine their own street
+		if i.spoke(who.Person) || r.inOwnStreet(who, i) || len(r.passedOver(who, i)) > 0 {
+			return classCard + ":" + string(who.Person) // the thread marks their own words, and mine whether they are asked
 		}
 		return classVillage
 	case len(i.Waves) > 0 && hasAnyRole(who.Roles, dispatchRoles), i.callsSupport(who.Roles):

@@ -89,7 +89,7 @@ func TestTheReceiptSaysWhoHasItAndHowItCameOut(t *testing.T) {
 		shown, _ := s.rules.Show(resident, s.now(), workerInfo, nil)
 		return shown.Progress
 	}
-	want := &ShownProgress{With: []ShownHandler{{Role: Informant, person: "vol"}, {Name: "周敏", Role: GridWorker, person: "grid"}}}
+	want := &ShownProgress{Village: true, With: []ShownHandler{{Role: Informant, person: "vol"}, {Name: "周敏", Role: GridWorker, person: "grid"}}}
 	if diff := cmp.Diff(want, progress(), cmp.AllowUnexported(ShownHandler{})); diff != "" {
 		t.Error(diff)
 	}

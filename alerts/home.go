@@ -25,20 +25,20 @@ func (e *Event) Home() StationID {
 // Home returns the station whose incident this is: its people are told first, and its kiosk speaks for the reporter.
 // Only a post or centre can name another station than itself.
 func (i *Incident) Home() StationID {
-	if len(i.Log) == 0 || !i.Log[0].By.Kind.Trusted() || i.leftItsVillage() {
+	if len(i.Log) == 0 || !i.Log[0].By.Kind.Trusted() {
 		return i.Station
 	}
-	return i.Log[0].Event.Home()
-}
-
-// isOf reports whether the people of a station count as the incident's own: those of its home, and those of the post that took
-// it from anybody but a resident.
-func (i *Incident) isOf(station StationID) bool {
-	return station != "" && (station == i.Home() || station == i.Station && i.RaisedBy != "" && !i.RaisedBy.Resident())
+	if !i.leftItsVillage() {
+		return i.Log[0].Event.Home()
+	}
+	if homes := foundAtPlace[VillageFound](i).Homes; len(homes) > 0 && !i.RaisedBy.isKiosk() {
+		return homes[0]
+	}
+	return i.Station
 }
 
 // leftItsVillage reports whether the desk has moved the place out of its grid, where only the place made the incident a village's.
-// It is then the incident of the station that took it.
+// It then belongs to the village of its new place, or to the station that took it.
 func (i *Incident) leftItsVillage() bool {
 	if i.Original == nil || i.RaisedBy.Resident() || i.RaisedBy == "" {
 		return false

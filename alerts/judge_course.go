@@ -48,8 +48,8 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		if who := r.unsuitedReason(i, by); who != nil {
 			return Verdict{Code: Unsuited, Missing: who}
 		}
-	case *StreetFound:
-		return i.judgeStreetFound(e, by)
+	case *StreetFound, *VillageFound:
+		return i.judgeFound(e, by)
 	case *Corrected:
 		return r.judgeCorrected(i, b, partial)
 	case *Led:

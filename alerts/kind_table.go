@@ -153,6 +153,7 @@ var kindTable = []kindRow{
 	teamKind(KindWayGiven, func() incidentBody { return new(WayGiven) }, traits{informational: true, format: FormatRunCard}),
 	teamKind(KindStruckOut, func() incidentBody { return new(StruckOut) }, traits{format: FormatRunCard}),
 
+	incidentKind(KindVillageFound, func() incidentBody { return new(VillageFound) }, traits{maker: onlyStations, informational: true, format: FormatGrids}),
 	incidentKind(KindStreetFound, func() incidentBody { return new(StreetFound) }, traits{maker: onlyStations, informational: true, format: FormatAffairs}),
 	incidentKind(KindMessaged, func() incidentBody { return new(Messaged) }, traits{informational: true, format: FormatAffairs}),
 	incidentKind(KindMediatorAsked, func() incidentBody { return new(MediatorAsked) }, traits{when: whileOpen, format: FormatAffairs}),

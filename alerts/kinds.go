@@ -58,7 +58,8 @@ const (
 	KindMerged       Kind = "merged"        // duplicate of another incident
 	KindUnmerged     Kind = "unmerged"      // undoes merged
 
-	KindStreetFound Kind = "street_found" // made by the station that takes a report; street_turn.go
+	KindStreetFound  Kind = "street_found"  // made by the station that takes a report; street_turn.go
+	KindVillageFound Kind = "village_found" // likewise; whose.go
 
 	// The village's own work; conversation.go, mediator_asked.go.
 	KindMessaged      Kind = "messaged"       // between the reporter and whoever has it in hand

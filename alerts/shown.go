@@ -145,7 +145,9 @@ type ShownMine struct {
 	Reason     string `json:"reason,omitempty"`
 	At         *Stamp `json:"at,omitempty"`
 
-	Note string `json:"note,omitempty" doc:"the report, for assigned handlers of everyday incidents"`
+	Note string `json:"note,omitempty" doc:"the report, for whoever wrote it and for handlers of everyday incidents"`
+
+	PassedOver []Role `json:"passed_over,omitempty" doc:"the roles in which turns do not ask the viewer, since the grid or village is not his own"`
 
 	Appointment *ShownAppointment `json:"appointment,omitempty"`
 	Wish        *ShownAppointment `json:"wish,omitempty" doc:"not answered yet"`
@@ -325,7 +327,12 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		if s.Mine.Raised {
 			s.Mine.Outcome = r.OutcomeFor(i, i)
 		}
-		s.Mine.Street = s.Offered && r.inOwnStreet(who, i)
+		if s.Offered {
+			s.Mine.Street, s.Mine.PassedOver = r.inOwnStreet(who, i), r.passedOver(who, i)
+		}
+		if who.Person == i.RaisedBy && !who.Person.isKiosk() { // the next visitor would read it there
+			s.Mine.Note = i.Raised.Note
+		}
 		if i.callsSupport(who.Roles) {
 			s.Mine.SaidFine = (*Stamp)(i.AllSaidFine())
 		}

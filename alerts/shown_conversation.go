@@ -53,6 +53,7 @@ type ShownProgress struct {
 	Outcome       string         `json:"outcome,omitempty" doc:"the code with which it was resolved"`
 	Written       bool           `json:"written,omitempty" doc:"the outcome rests on a signed agreement"`
 	Township      bool           `json:"township,omitempty" doc:"it was the village's and is a higher level's now, or it was handed back to the desk"`
+	Village       bool           `json:"village,omitempty" doc:"the village's own people are to settle it"`
 	Reopened      bool           `json:"reopened,omitempty" doc:"it was opened again, and is not over yet"`
 }
 
@@ -62,7 +63,7 @@ func (r *Rules) ProgressFor(i, m *Incident, of func(PersonID) ResponderInfo) *Sh
 	if !r.converses(m) || i.MergedInto != "" || len(i.Waves) > 0 || i != m && r.Confidential(i) {
 		return nil
 	}
-	p := &ShownProgress{MediatorAsked: r.offered(i) && i.awaitsMediator() != nil, Township: r.wentUp(i)}
+	p := &ShownProgress{MediatorAsked: r.offered(i) && i.awaitsMediator() != nil, Township: r.wentUp(i), Village: r.offered(i)}
 	p.Reopened = !i.Status.Closed() && len(i.Reopened) > 0 && (i == m || i.reopenedSince(m))
 	for _, id := range i.inHand() {
 		h := ShownHandler{person: id}

@@ -104,7 +104,7 @@ func (e *ShownEarlier) sumUp(p *Paged) {
 			e.countSaid(l)
 		}
 		switch b := l.Body.(type) {
-		case *Raised, *Corrected, *Asked, *Described:
+		case *Raised, *Corrected, *Asked, *Described, *VillageFound:
 			facts = append(facts, k)
 		case *Merged:
 			if facts = append(facts, k); l.Verdict == Accepted {

@@ -60,8 +60,8 @@ func (r *Rules) FindStreet(t *Territory, category string, at Place, reporter Per
 	return b
 }
 
-// judgeStreetFound keeps one village's station from showing another village's incident to people of its choice.
-func (i *Incident) judgeStreetFound(e Event, by ActorContext) Verdict {
+// judgeFound keeps one village's station from showing another village's incident to people of its choice.
+func (i *Incident) judgeFound(e Event, by ActorContext) Verdict {
 	if e.Station != i.Station && !by.Kind.Trusted() {
 		return Verdict{Code: Forbidden}
 	}
@@ -71,20 +71,8 @@ func (i *Incident) judgeStreetFound(e Event, by ActorContext) Verdict {
 // askedStreet returns the street whose informants are asked first; nil: it has none, or the incident has no street at its
 // present place.
 func (r *Rules) askedStreet(i *Incident) *StreetFound {
-	for k := range slices.Backward(i.Log) {
-		if l := &i.Log[k]; l.Verdict.Accepted() {
-			switch b := l.Event.Body.(type) {
-			case *Corrected:
-				if b.Place != nil {
-					return nil
-				}
-			case *StreetFound:
-				if len(b.People) == 0 || !r.Categories[i.Raised.Category].AsksStreet() {
-					return nil
-				}
-				return b
-			}
-		}
+	if b := foundAtPlace[StreetFound](i); len(b.People) > 0 && r.Categories[i.Raised.Category].AsksStreet() {
+		return new(b)
 	}
 	return nil
 }

@@ -54,14 +54,10 @@ func (i *Incident) sentToVillage() bool {
 	})
 }
 
-// toldVillage reports whether who is one of those in the incident's village who settle it: it was raised at their own
-// station, lies in a grid or street of theirs, or they were chosen or asked to mediate. Whoever has a merged incident of his own village in
-// hand goes on with the remaining one.
+// toldVillage reports whether who may settle the incident for its village; whose.go. Whoever has a merged incident of his own
+// village in hand goes on with the remaining one.
 func (r *Rules) toldVillage(who Subject, i *Incident) bool {
-	theirs := func(m *Incident) bool {
-		return m.isOf(who.Home) || who.Owns(m.Raised.Place) || r.inOwnStreet(who, m) ||
-			who.Person != "" && (who.Person == r.chosen(m) || m.askedToMediate(who.Person))
-	}
+	theirs := func(m *Incident) bool { return r.ofVillage(who, m) || r.tookForVillage(who, m) }
 	return r.villageKnows(i) && hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) &&
 		(theirs(i) || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool {
 			return theirs(m) && r.villageKnows(m) && m.InHand(who.Person) && i.InHand(who.Person)
@@ -93,7 +89,7 @@ func (i *Incident) claim() *Line {
 
 // speaksForVillage reports whether a line was signed where it counts: a village's station speaks for its own incidents only.
 func (i *Incident) speaksForVillage(l *Line) bool {
-	return l.Event.Station == i.Home() || l.By.Kind.Trusted()
+	return i.inVillageOf(l.Event.Station) || l.By.Kind.Trusted()
 }
 
 // settled reports whether the village's people have settled the incident, with all that the category requires.

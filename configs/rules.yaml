@@ -600,6 +600,7 @@ categories:
       dont: Do not take money
     order: 16
     level: village
+    village: [{tell: [grid_worker], within: 1h}, {tell: [grid_leader], within: 1h}, {tell: [village_cadre]}]
     books: true
     asks:
       - {id: about, name: {zh: 办什么事, en: What for}, choices: [{id: certificate, name: {zh: 开具证明, en: A certificate}}, {id: insurance, name: {zh: 医保社保, en: Health or social insurance}}, {id: subsidy, name: {zh: 救助补贴, en: Relief or subsidy}}, {id: household, name: {zh: 户籍证件, en: 'Household register, identity card'}}, {id: repair, name: {zh: 水电维修, en: Water or power}}, {id: other, name: {zh: 其他, en: Other}}]}

@@ -106,7 +106,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"input_set": "", "phrase_set": "name", "stations_set": "", "list_words_set": "", "cards_signed": "",
 	"led": "", "sectors_drawn": "", "sector_marked": "", "sector_given": "", "way_given": "heading", "struck_out": "", "mediator_asked": "", "travel_chosen": "",
 	"published":    "words answer code", // bulletin_test.go follows its words
-	"street_found": "street name",
+	"street_found": "street name", "village_found": "name",
 
 	"found_reported": "", "end_withdrawn": "", "end_declined": "",
 

@@ -110,7 +110,7 @@ func (l *indexedHistory) phantom(e alerts.Event) string {
 	}
 	if e.Actor == "" {
 		switch e.Kind {
-		case alerts.KindWave, alerts.KindReceipts, alerts.KindStreetFound, alerts.KindListsRead:
+		case alerts.KindWave, alerts.KindReceipts, alerts.KindStreetFound, alerts.KindVillageFound, alerts.KindListsRead:
 			return ""
 		case alerts.KindEscalated, alerts.KindRelieved, alerts.KindLevelChanged, alerts.KindResolved: // the last two: what a village settled, or did not
 			if l.isTrusted(e.Station) {

@@ -2,7 +2,6 @@ package web
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
@@ -127,8 +126,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 	}
 	s.tracker.track(t, c.who.Person)
 	if b, ok := body.(*alerts.Corrected); ok && !t.Again && !s.county.Rules().Confidential(i) {
-		now := alerts.Raised{Category: cmp.Or(b.Category, i.Raised.Category), Place: *cmp.Or(b.Place, &i.Raised.Place)}
-		s.intake.AddStreet(ctx, t.Incident, d.ID, i.RaisedBy, now)
+		s.intake.Corrected(ctx, i, d.ID, b)
 	}
 	if described != nil {
 		_, _ = s.tracked.Do(ctx, c.who.Subject, t.Incident, d.ID+"/described", nil, described) // the action stands without it

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -48,7 +49,7 @@ func (p *snapshot) fill(now time.Time, territory *alerts.Territory, rules *alert
 	p.phones, p.groups = sync.OnceValue(p.newPhoneBook), sync.OnceValue(p.newGroups)
 	p.ofDepartments = sync.OnceValue(func() []alerts.Person { return alerts.OfDepartments(p.all) })
 	p.byName = sync.OnceValue(p.indexNames)
-	count := 0
+	count, grids := 0, gridsWithin(cmp.Or(territory, &alerts.Territory{}))
 	for _, reg := range p.registers {
 		count += len(reg.members.People)
 	}
@@ -64,8 +65,10 @@ func (p *snapshot) fill(now time.Time, territory *alerts.Territory, rules *alert
 				if !slices.Contains(one.Roles, g.Role) {
 					one.Roles = append(one.Roles, g.Role)
 				}
-				if g.Area != "" && (g.Role == alerts.GridWorker || g.Role == alerts.GridLeader) {
-					one.Grids = append(one.Grids, g.Area)
+				for _, area := range responsibleFor(g, grids) {
+					if !slices.Contains(one.Grids, area) {
+						one.Grids = append(one.Grids, area)
+					}
 				}
 			}
 			one.Bounds = alerts.BoundsOf(in, territory)
@@ -79,6 +82,35 @@ func (p *snapshot) fill(now time.Time, territory *alerts.Territory, rules *alert
 			p.all = append(p.all, one)
 		}
 	}
+}
+
+// gridsWithin returns, for each grid and village, itself and the grids in it.
+func gridsWithin(t *alerts.Territory) map[string][]string {
+	within := map[string][]string{}
+	for _, a := range t.Areas {
+		if a.Kind != alerts.AreaGrid && a.Kind != alerts.AreaVillage {
+			continue
+		}
+		within[a.ID] = append(within[a.ID], a.ID)
+		if up := t.Area(a.Parent); up != nil && up.Kind == alerts.AreaVillage {
+			within[up.ID] = append(within[up.ID], a.ID)
+		}
+	}
+	return within
+}
+
+// responsibleFor returns the areas that a grant makes a person's own. Those who serve villages from a post or an office have
+// the villages and grids that they were given; a township only limits their role.
+func responsibleFor(g alerts.Grant, grids map[string][]string) []string {
+	switch g.Role {
+	case alerts.GridWorker, alerts.GridLeader:
+		if g.Area != "" {
+			return append([]string{g.Area}, grids[g.Area]...)
+		}
+	case alerts.AuxiliaryPolice, alerts.Mediator, alerts.DepartmentDesk:
+		return grids[g.Area]
+	}
+	return nil
 }
 
 // noteUnknown counts people with a role that the rules here do not have: those of this station may be older than the register.

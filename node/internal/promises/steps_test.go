@@ -199,7 +199,7 @@ var (
 		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindSectorGiven, alerts.KindWayGiven, alerts.KindStruckOut,
 	}
 	// testedApart need streets, a review group or a bulletin, which this county has not. Packages alerts and node test who learns what.
-	testedApart = []alerts.Kind{alerts.KindStreetFound, alerts.KindReopenAsked, alerts.KindReopenDeclined, alerts.KindPublished}
+	testedApart = []alerts.Kind{alerts.KindStreetFound, alerts.KindVillageFound, alerts.KindReopenAsked, alerts.KindReopenDeclined, alerts.KindPublished}
 )
 
 func incidentID(slot int) alerts.IncidentID {

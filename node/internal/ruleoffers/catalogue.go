@@ -16,6 +16,12 @@ var catalogue = []offer{
 		id: "settle", title: say("说和了就算调解成功", "Settle a quarrel without a signed agreement"), format: alerts.FormatVillage,
 		lacks: needsSignature, does: settleDoes, write: settle,
 	},
+	{
+		id: "service", title: say("开证明、办补贴先找网格员", "Services go to the grid worker first"), format: alerts.FormatVillage,
+		lacks: func(r *alerts.Rules) bool { return len(missingTiers(r, service)) > 0 }, write: func(d draft) { d.addTiers(service) },
+		does: always(say("现在“民生服务”都到派出所调度台。改后先交给本村的网格员，再到网格长、村干部，办好就自动办结；村里没人接或办不了，才转到乡镇。",
+			"Today every service goes to the police desk. Afterwards the village's grid workers are asked, then its grid leaders and cadres. Only what they do not take or cannot do goes to the township.")),
+	},
 	group{"proposal_group", "proposal"}.offer("proposals", say("民意参政组：村民可以提意见建议", "The proposals group: residents make proposals"),
 		say("新增类别“意见建议”。村民提的建议先交给本村的民意参政组，没人接再交给村干部，要按时答复。",
 			"Adds the category Proposal. A proposal goes to the village's proposals group, then to its cadres, and is answered by a deadline.")),

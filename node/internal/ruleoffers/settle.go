@@ -13,6 +13,7 @@ import (
 const (
 	categories = "categories"
 	dispute    = "dispute"
+	service    = "service"
 	agreed     = "agreed"    // its outcome
 	signed     = "agreement" // its step
 	blows      = "blows"     // its question that keeps violence from the village
@@ -43,22 +44,25 @@ func needsSignature(r *alerts.Rules) bool {
 func settleDoes(r *alerts.Rules) []alerts.Text {
 	out := []alerts.Text{say("现在“调解成功”必须先签调解协议，网格员当场说和了也不能办结。改后不签协议也能记为调解成功；书面协议仍由调解员来办。",
 		"Today “Agreement reached” requires a signed agreement, so a grid worker cannot close what she has settled on the spot. Afterwards it does not; written agreements stay the mediators' job.")}
-	if len(missingTiers(r)) > 0 {
+	if len(missingTiers(r, dispute)) > 0 {
 		out = append(out, say("矛盾纠纷今后先通知本村的网格员等人来办。动手、受伤、牵涉孩子或家暴的，以及反映人要求不经村里的，不告诉村里；上报时会问这些。",
 			"Disputes will go to the village's own people first. The village is not told of blows, injury, a child or violence at home, nor if the reporter does not want that; the questions ask for it."))
 	}
 	return out
 }
 
-// missingTiers returns the shipped turn of the village, with those who handle disputes in this county, for rules that have none:
-// those of the first release. Without it nobody in the village can close a dispute. It returns nothing if the county's question
+// missingTiers returns the shipped turn of the village, with those who handle the category in this county, for rules that have
+// none. Without it nobody in the village can close such an incident. It returns nothing if the county's question
 // about blows cannot keep violence from the village.
-func missingTiers(r *alerts.Rules) (out []alerts.VillageTier) {
-	c := r.Categories[dispute]
-	if k := questionIn(c, blows); len(c.Village) > 0 || c.Level != alerts.LevelVillage || k >= 0 && choiceIn(c.Asks[k], noBlows) < 0 {
+func missingTiers(r *alerts.Rules, id string) (out []alerts.VillageTier) {
+	c := r.Categories[id]
+	if len(c.Village) > 0 || c.Level != alerts.LevelVillage || !smallMatter(c) {
 		return nil
 	}
-	for _, tier := range shipped().Categories[dispute].Village {
+	if k := questionIn(c, blows); k >= 0 && choiceIn(c.Asks[k], noBlows) < 0 {
+		return nil
+	}
+	for _, tier := range shipped().Categories[id].Village {
 		tier.Tell = slices.DeleteFunc(slices.Clone(tier.Tell), func(role alerts.Role) bool { return len(c.Handles) > 0 && !slices.Contains(c.Handles, role) })
 		if len(tier.Tell) > 0 {
 			out = append(out, tier)
@@ -75,12 +79,17 @@ func settle(d draft) {
 		needs = append(needs, slices.Index(c.Codes[k].Needs, signed))
 	}
 	d.Remove(needs...)
-	if tiers := missingTiers(d.rules); len(tiers) > 0 {
-		c.Village = tiers
-		d.Set(written(tiers), categories, dispute, "village")
-		d.leaveVillageTime(dispute, c)
+	if len(missingTiers(d.rules, dispute)) > 0 {
+		d.addTiers(dispute)
 		d.keepFromVillage(c)
 	}
+}
+
+func (d draft) addTiers(id string) {
+	c := d.rules.Categories[id]
+	c.Village = missingTiers(d.rules, id)
+	d.Set(written(c.Village), categories, id, "village")
+	d.leaveVillageTime(id, c)
 }
 
 func written(tiers []alerts.VillageTier) (out []any) {

@@ -63,6 +63,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
       return say(line.by ? 'kind.transferred' : 'kind.transferred.directory', { cell: cellName(text(body['to'])) });
     case 'level_changed':
       return say('kind.level_changed', { level: sayName('level', text(body['level'])) });
+    case 'village_found':
+      return say('kind.village_found', { name: text(body['name']) });
     case 'street_found':
       return say('kind.street_found', { street: text(body['name']) });
     case 'escalated':

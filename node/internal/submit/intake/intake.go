@@ -94,13 +94,15 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 	if joins {
 		a.raised.Ring = 0
 	}
-	t, err := in.submitter.Raise(ctx, in.raiser(a), clientID, a.raised)
+	raiser, home := in.raiser(a)
+	t, err := in.submitter.Raise(ctx, raiser, clientID, a.raised)
 	if err != nil {
 		return t, err
 	}
 	secret := r.Silent || in.station.Rules().Categories[r.Category].Sealed
 	if !t.Again && !secret { // the desk may have corrected the place since
-		in.AddStreet(ctx, t.Incident, clientID, a.by.Person, a.raised)
+		in.addVillage(ctx, t.Incident, clientID, a.village, home)
+		in.addStreet(ctx, t.Incident, clientID, a.by.Person, a.raised)
 	}
 	in.addDetails(ctx, a.by, t, clientID, r, &a.dropped)
 	if joins { // after the details: an answer may seal the report
@@ -118,6 +120,7 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 type alert struct {
 	by      alerts.Subject   // in whose name it is raised
 	home    alerts.StationID // whose report it is
+	village alerts.VillageFound
 	raised  alerts.Raised
 	dropped api.Dropped
 }
@@ -129,7 +132,7 @@ func (in Intake) check(sender alerts.Subject, r Report) (alert, error) {
 	if !by.Person.Resident() && r.Source == alerts.FromResident {
 		r.Source = "" // the kiosk's, in whose name it is raised
 	}
-	home := in.reportingStation(sender, r.Scanned)
+	home := in.reportingStation(sender, r)
 	a := alert{by: by, home: home.ID, raised: alerts.Raised{
 		Category: r.Category, Grade: r.Grade, Note: r.Note, Source: r.Source, Outside: r.Outside, Drill: r.Drill, TestNotifiers: r.TestNotifiers,
 		Silent: r.Silent, FoundDuring: r.FoundDuring,
@@ -150,6 +153,10 @@ func (in Intake) check(sender alerts.Subject, r Report) (alert, error) {
 	}
 	if rules.CompleteRaised(b, by); r.Card != nil {
 		b.Card = *r.Card
+	}
+	var there bool
+	if a.village, there = in.villageOf(*b, home); there {
+		b.Place = withVillage(b.Place, a.village.Name)
 	}
 	return a, rules.May(withRightsToReport(by), alerts.Action(b.Kind()), nil)
 }

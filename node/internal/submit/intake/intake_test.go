@@ -218,7 +218,7 @@ func TestASmallMatterTakenAtAPostIsItsVillages(t *testing.T) {
 	}{
 		"by telephone":         {fakeStation{}, desk, lamp, xintun.ID},
 		"beside a school's":    {fakeStation{more: beside(alerts.School)}, desk, lamp, xintun.ID},
-		"two village stations": {fakeStation{more: beside(alerts.Village)}, desk, lamp, ""},
+		"two village stations": {fakeStation{more: beside(alerts.Village)}, desk, lamp, "second"},
 		"an older station":     {fakeStation{older: true}, desk, lamp, ""},
 		"at a box":             {fakeStation{}, walker, lamp, ""},
 		"in no village":        {fakeStation{}, desk, Report{Category: "lamp", Place: &alerts.Place{Point: &alerts.Point{Lon: 116.6, Lat: 39.32}}}, ""},

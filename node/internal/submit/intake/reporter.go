@@ -28,53 +28,42 @@ func withRightsToReport(by alerts.Subject) alerts.Subject {
 // raiser is who reports, with Home set if a post or centre takes a resident's report for another station, and ReportsFor if
 // it takes anybody else's small matter in a village. While some station runs an older program, the place alone says whose
 // report it is: that one would refuse what the village's people do about it.
-func (in Intake) raiser(a alert) alerts.Subject {
-	by := a.by
+func (in Intake) raiser(a alert) (by alerts.Subject, home alerts.StationID) {
+	by, home = a.by, a.by.Station
 	switch {
 	case !by.Kind.Trusted():
 	case by.Person.Resident():
 		if a.home != by.Station && in.station.Understands(alerts.FormatHome) {
-			by.Home = a.home
+			by.Home, home = a.home, a.home
 		}
-	case in.station.Understands(alerts.FormatAffairs):
-		by.ReportsFor = in.settlingStation(a.raised)
+	case len(a.village.Homes) > 0 && in.station.Understands(alerts.FormatAffairs):
+		by.ReportsFor, home = a.village.Homes[0], a.village.Homes[0]
 	}
-	return by
+	return by, home
 }
 
-// settlingStation returns the only village station of the village in which a small matter lies; empty: there is none, or the
-// report is no small matter. The place of this station itself, which a report gets that gives none, names no village.
-func (in Intake) settlingStation(b alerts.Raised) (only alerts.StationID) {
-	c, territory, here := in.station.Rules().Categories[b.Category], in.station.Territory(), in.station.Self().Place
-	if len(c.Village) == 0 || c.Sealed || b.Silent || b.Ring > 0 || here != nil && b.Place.Point != nil && *here == *b.Place.Point {
-		return ""
+// reportingStation returns the station whose place a report has if it gives none: the one on a resident's scanned code, the
+// village of somebody who reports from his phone, else the sender's.
+func (in Intake) reportingStation(sender alerts.Subject, r Report) api.StationInfo {
+	if r.Scanned != nil && sender.Person.Resident() {
+		return *r.Scanned
 	}
-	village := territory.VillageOf(b.Place)
-	if village == "" {
-		return ""
-	}
-	for _, st := range in.station.Stations() {
-		if st.Kind != alerts.Village || st.Place == nil || territory.VillageOf(alerts.Place{Point: st.Place}) != village {
-			continue
+	if r.Source == alerts.FromPatrol && sender.Home != "" {
+		if home := in.stationInfo(sender.Home); home.Kind == alerts.Village && home.Place != nil {
+			return home
 		}
-		if only != "" {
-			return ""
-		}
-		only = st.ID
 	}
-	return only
+	return in.stationInfo(sender.Station)
 }
 
-// reportingStation returns the station whose place a report has if it gives none: the one on a resident's scanned code, else
-// the sender's. It has no place if this station does not know it.
-func (in Intake) reportingStation(sender alerts.Subject, scanned *api.StationInfo) api.StationInfo {
-	if scanned != nil && sender.Person.Resident() {
-		return *scanned
-	}
-	for _, st := range in.station.Stations() {
-		if st.ID == sender.Station {
-			return st
+// stationInfo describes a village or station. It has no place if this station does not know it.
+func (in Intake) stationInfo(id alerts.StationID) api.StationInfo {
+	for _, list := range []func() []api.StationInfo{in.station.Stations, in.homes} { // the first is quicker, and usually enough
+		for _, st := range list() {
+			if st.ID == id {
+				return st
+			}
 		}
 	}
-	return api.StationInfo{ID: sender.Station}
+	return api.StationInfo{ID: id}
 }

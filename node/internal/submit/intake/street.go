@@ -7,10 +7,10 @@ import (
 	"hivemesh/alerts"
 )
 
-// AddStreet adds to an incident the street of its report, as raised or corrected, if it has one. clientID is that of the report
+// addStreet adds to an incident the street of its report, as raised or corrected, if it has one. clientID is that of the report
 // or the correction. Without the event the village is asked as usual, so a failure is no error. It is not for
 // a sealed or silent incident: the event names the street, and its informants without the reporter.
-func (in Intake) AddStreet(ctx context.Context, to alerts.IncidentID, clientID string, reporter alerts.PersonID, b alerts.Raised) {
+func (in Intake) addStreet(ctx context.Context, to alerts.IncidentID, clientID string, reporter alerts.PersonID, b alerts.Raised) {
 	found := in.station.Rules().FindStreet(in.station.Territory(), b.Category, b.Place, reporter, in.station.People)
 	if found != nil && in.station.Understands(alerts.FormatAffairs) {
 		_ = in.add(ctx, alerts.Subject{}, to, clientID+"/street", found)

@@ -1,6 +1,7 @@
 package disclose
 
 import (
+	"cmp"
 	"slices"
 
 	"hivemesh/alerts"
@@ -15,12 +16,16 @@ func (v *Views) Mediators(st api.StationInfo) []alerts.Person {
 // MediatorsToAsk returns whom somebody's request for a mediator in i names, those of the incident's own village first.
 func (v *Views) MediatorsToAsk(by alerts.PersonID, i *alerts.Incident) (out []alerts.PersonID) {
 	stations, home := v.station.Stations(), api.StationInfo{ID: i.Home()}
+	var self api.StationInfo // stands in where the village has no box, or has got another since
 	if k := slices.IndexFunc(stations, func(st api.StationInfo) bool { return st.ID == home.ID }); k >= 0 {
 		home = stations[k]
 	} else if k := slices.IndexFunc(stations, func(st api.StationInfo) bool { return st.Self }); k >= 0 {
-		home = stations[k]
+		self = stations[k]
+		home.Township = cmp.Or(v.station.Territory().Township(i.Raised.Place), self.Township)
 	}
-	for _, p := range alerts.AllMediatorsAt(home.ID, v.gridOf(home), v.station.People(), v.postsOf(home.Township)) {
+	ofPost := v.postsOf(home.Township)
+	near := func(id alerts.StationID) bool { return ofPost(id) || id == self.ID }
+	for _, p := range alerts.AllMediatorsAt(home.ID, cmp.Or(v.gridOf(home), i.Raised.Place.Grid), v.station.People(), near) {
 		if p.ID != by && len(out) < alerts.MaxMediatorsAsked {
 			out = append(out, p.ID)
 		}

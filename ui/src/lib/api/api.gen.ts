@@ -1413,6 +1413,7 @@ export interface Shown {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -1640,6 +1641,7 @@ export interface ShownRef {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -1717,6 +1719,7 @@ export interface ShownAlarm {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -2107,6 +2110,7 @@ export interface ShownLine {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -2288,7 +2292,7 @@ export interface ShownMine {
    */
   merged_into?: string;
   /**
-   * the report, for assigned handlers of everyday incidents
+   * the report, for whoever wrote it and for handlers of everyday incidents
    */
   note?: string;
   /**
@@ -2299,6 +2303,10 @@ export interface ShownMine {
    * if the viewer raised the alarm: a resolution code that the public may know, or found
    */
   outcome?: string;
+  /**
+   * the roles in which turns do not ask the viewer, since the grid or village is not his own
+   */
+  passed_over?: string[];
   /**
    * those that the viewer added
    */
@@ -2460,6 +2468,10 @@ export interface ShownProgress {
    * it was the village's and is a higher level's now, or it was handed back to the desk
    */
   township?: boolean;
+  /**
+   * the village's own people are to settle it
+   */
+  village?: boolean;
   /**
    * who has it in hand, the latest first
    */
@@ -4463,6 +4475,7 @@ export interface HeldText {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -4743,6 +4756,7 @@ export interface HistoryStep {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -4988,6 +5002,7 @@ export interface IncidentDetail {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -5733,6 +5748,7 @@ export interface Lost {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -6065,6 +6081,7 @@ export interface MoveView {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -6314,6 +6331,7 @@ export interface PatchedIncident {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'
@@ -7136,6 +7154,7 @@ export interface StoodDownFrame {
     | 'handed_over'
     | 'escalated'
     | 'street_found'
+    | 'village_found'
     | 'relieved'
     | 'incident_read'
     | 'emergency_called'

@@ -16,6 +16,7 @@ it('a matter is asked of one tier after the other, without a word from the stati
   expect([8, 9, 15].map((h) => asked('grid_leader', h))).toEqual([false, true, false]);
   expect(asked('grid_worker', 8, { coming: 1 })).toBe(false);
   expect(asked('grid_worker', 8, { offered: false })).toBe(false);
+  expect(asked('grid_worker', 8, { mine: { passed_over: ['grid_worker'] } })).toBe(false);
   const chosen = (person: string): boolean => asked('mediator', 8, { turns: [{ roles: ['mediator'], person, at: at(8), first: true }] });
   expect([chosen('p'), chosen('q')]).toEqual([true, false]);
 });

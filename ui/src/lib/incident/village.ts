@@ -31,9 +31,10 @@ export function departmentNews(i: Shown): 'answered' | 'returned' | undefined {
   return i.offered && !i.claimed && last?.step === 'returned' ? 'returned' : undefined;
 }
 
-/** Whether the matter waits for this person to take it. */
+/** Whether the matter waits for this person to take it, as in alerts.TurnAsks. */
 export function isAskedOf(i: Shown, who: { id: string; roles: string[] } | undefined, now: number): boolean {
   const turn = askedSoFar(i, now).pop()?.now;
-  const his = turn?.person ? turn.person === who?.id : turn?.roles.some((r) => who?.roles.includes(r) && (r !== 'informant' || !turn.street || i.mine?.street));
+  const roles = who?.roles.filter((r) => !i.mine?.passed_over?.includes(r));
+  const his = turn?.person ? turn.person === who?.id : turn?.roles.some((r) => roles?.includes(r) && (r !== 'informant' || !turn.street || i.mine?.street));
   return isAskedToMediate(i, who) || Boolean(i.offered && !i.coming && !i.claimed && his);
 }

@@ -7,6 +7,8 @@ export const enStreets: Record<keyof typeof zhStreets, string> = {
   'streets.informant': '{role} of {street}',
   'streets.informant.named': '{role} of {street} ({names})',
   'kind.street_found': 'It is in {street}',
+  'kind.village_found': 'It belongs to {name}',
+  'past.village_found': 'Village or grid found',
   'past.street_found': 'Street found',
   'streets.area.gone': 'An area or street that was removed',
   'streets.tab': 'Streets',

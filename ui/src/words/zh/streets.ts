@@ -6,6 +6,8 @@ export const zhStreets = {
   'streets.informant': '{street}的{role}',
   'streets.informant.named': '{street}的{role}（{names}）',
   'kind.street_found': '这件事在{street}',
+  'kind.village_found': '这件事归{name}',
+  'past.village_found': '确定村和网格',
   'past.street_found': '确定街巷',
   'streets.area.gone': '已删除的区域或街巷',
   'streets.tab': '街巷',

@@ -1,0 +1,41 @@
+package alerts
+
+import "testing"
+
+// asksFirst checks whether the first turn asks who, and that his screen is told the same.
+func (s *story) asksFirst(who Subject, want bool) {
+	s.t.Helper()
+	i := s.now()
+	shown, _ := s.rules.Redact(who, i)
+	if got := s.rules.TurnAsks(s.rules.VillageTurns(i)[0], who, i); got != want || want != (shown.Offered && shown.Mine.PassedOver == nil) {
+		s.t.Errorf("%s is asked: %v, want %v; he is shown %+v", who.Person, got, want, shown.Mine)
+	}
+}
+
+func TestAGridsOwnWorkerIsAsked(t *testing.T) {
+	s := newTierStory(t)
+	s.tell(Accepted, "village", "kiosk:village", &Asked{Answers: map[string]string{"blows": "no"}})
+	own := Subject{Person: "ma", Roles: []Role{GridWorker}, Home: "village", Kind: Village}
+	neighbour := Subject{Person: "wu", Roles: []Role{GridWorker}, Home: "no-box", Kind: PolicePost}
+	s.asksFirst(gridWorker, true)
+
+	s.tell(Forbidden, "village2", "", &VillageFound{Name: "西村", Homes: []StationID{"village2"}})
+	s.tell(Accepted, "village", "", &VillageFound{Name: "二网格", Workers: []PersonID{"ma"}})
+	s.asksFirst(own, true)
+	s.asksFirst(gridWorker, false)
+	s.offers(gridWorker, true)
+	s.offers(neighbour, false)
+
+	s.tell(Accepted, "post", "li", &Corrected{Place: &Place{Point: &Point{116.6, 39.32}}})
+	s.tell(Accepted, "post", "", &VillageFound{Name: "西村", Homes: []StationID{"no-box"}})
+	s.asksFirst(neighbour, true)
+}
+
+func TestAVillageIsOnesOwnOnlyInTheRoleThatHasIt(t *testing.T) {
+	grants := []Grant{{Role: AuxiliaryPolice, Area: "other"}, {Role: Mediator}}
+	who := Subject{Roles: []Role{AuxiliaryPolice, Mediator}, Grids: []string{"other"}, Bounds: BoundsOf(grants, streetGround())}
+	his, police := Place{Grid: "other"}, []Role{AuxiliaryPolice}
+	if got := [3]bool{who.Serves(his, police), who.Serves(his, []Role{Mediator}), who.Serves(Place{Grid: "g1"}, police)}; got != [3]bool{true} {
+		t.Errorf("his village, in another role, another village: %v", got)
+	}
+}
