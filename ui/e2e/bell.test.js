@@ -261,10 +261,10 @@ test('somebody who is still at the scene can call for support after the alarm ha
   await dispatch.getByRole('alert').filter({ hasText: '刘洋 请求支援' }).waitFor();
 });
 
-test('a member of the errands group sets up the push, and a touch on it opens the errand', async () => {
+test('in a village without a box, a member of the errands group sets up the push, and a touch on it opens the errand', async () => {
   const qiao = await at(redmi);
   await admin.reload();
-  await qiao.goto((await invite(admin, { name: '乔桂香', station: '张永村站', role: '民事服务组' })).link);
+  await qiao.goto((await invite(admin, { name: '乔桂香', station: '辛屯村站', role: '民事服务组' })).link);
   await agree(qiao);
   await press(qiao, /^(下一步|以后再说)$/);
   await press(qiao, '装好了');

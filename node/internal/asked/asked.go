@@ -1,8 +1,8 @@
 // Package asked says whom an open incident waits for without summoning him: his turn in the village has come, a mediator is
 // wanted, it was referred to his department, or his work was opened again. It sends nothing and reads no clock.
 //
-// The rule not to break: nobody is asked here whose page does not say so. So it reads what the person is shown, and
-// turnIsHis must agree with isAskedOf in ui/src/lib/incident/village.ts.
+// The rule not to break: nobody is asked here whose page does not say so. Package alerts decides whose village, turn or
+// department it is.
 package asked
 
 import (
@@ -139,17 +139,13 @@ func (w *waiting) mediate(who alerts.Subject) (Request, bool) {
 		return Request{}, false
 	}
 	shown, _ := w.rules.Redact(who, w.incident)
-	return Request{w.incident, Mediation, l.Event.ID.Short(), l.At}, offered(&shown) && shown.MediatorAsked != nil
+	return Request{w.incident, Mediation, l.Event.ID.Short(), l.At}, shown.Offered && shown.ShownCourse != nil && shown.MediatorAsked != nil
 }
 
 // turn has one key for all turns since the village was last told: somebody may be in two tiers.
 func (w *waiting) turn(who alerts.Subject) (Request, bool) {
 	last := len(w.turns) - 1
-	if last < 0 || !who.Has(w.turns[last].Roles...) {
-		return Request{}, false
-	}
-	shown, _ := w.rules.Redact(who, w.incident)
-	if !offered(&shown) || !turnIsHis(shown.Turns[last], who, shown.Mine) {
+	if last < 0 || !who.Has(w.turns[last].Roles...) || !w.rules.TurnAsks(w.turns[last], who, w.incident) {
 		return Request{}, false
 	}
 	told := last
@@ -157,18 +153,6 @@ func (w *waiting) turn(who alerts.Subject) (Request, bool) {
 		told--
 	}
 	return Request{w.incident, Turn, fmt.Sprint("turn ", told), w.turns[last].At}, !w.answeredSince(who.Person, w.turns[told].At)
-}
-
-func offered(s *alerts.Shown) bool { return s.Offered && s.ShownCourse != nil }
-
-func turnIsHis(t alerts.ShownTurn, who alerts.Subject, mine *alerts.ShownMine) bool {
-	if t.Person != "" {
-		return t.Person == who.Person
-	}
-	return slices.ContainsFunc(t.Roles, func(role alerts.Role) bool {
-		otherStreet := role == alerts.Informant && t.Street != "" && !mine.Street
-		return who.Has(role) && !otherStreet
-	})
 }
 
 func (w *waiting) answeredSince(who alerts.PersonID, t time.Time) bool {

@@ -16,8 +16,8 @@ import (
 const (
 	// requestAfter lets the events arrive that follow a report at once: its street, its referral, or that the reporter has settled it.
 	requestAfter = 5 * time.Second
-	// requestFor is how long a request is worth a push. It outlasts a weekend off.
-	requestFor = 72 * time.Hour
+	// maxRequestAge is how long a request is worth a push. It outlasts a weekend off.
+	maxRequestAge = 72 * time.Hour
 	// maxRequests is how many requests a phone is pushed at once, as after quiet hours. They are the latest.
 	maxRequests = 3
 	// requestSlots is how many requests of one station a phone shows before the next replaces the oldest. Android drops an app's
@@ -36,7 +36,7 @@ type requester struct {
 	phones map[ntfy.Key]*phone
 }
 
-// phone is what one address was asked within requestFor.
+// phone is what one address was asked within maxRequestAge.
 type phone struct {
 	requests map[string]pushedRequest // by message id
 	count    int
@@ -87,7 +87,7 @@ func (r *requester) push(now time.Time) {
 
 func (r *requester) forget(now time.Time) {
 	for k, ph := range r.phones {
-		maps.DeleteFunc(ph.requests, func(_ string, q pushedRequest) bool { return now.Sub(q.since) > requestFor })
+		maps.DeleteFunc(ph.requests, func(_ string, q pushedRequest) bool { return now.Sub(q.since) > maxRequestAge })
 		if len(ph.requests) == 0 {
 			delete(r.phones, k)
 		}
@@ -98,7 +98,7 @@ func (r *requester) forget(now time.Time) {
 func due(requests []asked.Request, now time.Time) []asked.Request {
 	requests = slices.DeleteFunc(requests, func(q asked.Request) bool {
 		age := now.Sub(q.Since)
-		return age < requestAfter || age > requestFor
+		return age < requestAfter || age > maxRequestAge
 	})
 	slices.SortFunc(requests, func(a, b asked.Request) int {
 		return cmp.Or(a.Since.Compare(b.Since), cmp.Compare(a.Incident.ID, b.Incident.ID))

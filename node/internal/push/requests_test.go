@@ -2,6 +2,7 @@ package push
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -13,6 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/asked"
 	"hivemesh/node/internal/roomtest"
 	"hivemesh/node/notifiers/ntfy"
 )
@@ -175,6 +177,9 @@ func TestWhoIsNotAskedIsNotPushed(t *testing.T) {
 			p.People.UsePeople()
 			p.brokenLamp()
 		},
+		"another's grid": func(p *post) {
+			p.Record(roomtest.Box, "", p.brokenLamp(), &alerts.VillageFound{Name: "第二网格", Workers: []alerts.PersonID{"grid-wu"}})
+		},
 		"she has left": func(p *post) {
 			p.brokenLamp()
 			p.Record(roomtest.Post, "admin-yu", alerts.DirectoryID, &alerts.AccessEnded{Person: "grid-zhou"})
@@ -257,8 +262,39 @@ func TestRequestsLeaveRoomForAlarms(t *testing.T) {
 func TestAnOldRequestIsNotPushed(t *testing.T) {
 	atThePost(t, func(p *post) {
 		p.desk(p.brokenLamp(), &alerts.Referred{Department: "power", Reason: "电线"})
-		time.Sleep(requestFor)
+		time.Sleep(maxRequestAge)
 		p.appOf("power-shi").gets()
+	})
+}
+
+// BenchmarkRequests has 300 untaken incidents, and 5,000 subscribers who are all grid workers.
+func BenchmarkRequests(b *testing.B) {
+	c := roomtest.New(b, roomtest.Post)
+	var open []*alerts.Incident
+	for range 300 {
+		in := roomtest.NewID()
+		c.Record(roomtest.Box, "villager-ren", in, c.Alert("villager-ren", "public_facility"))
+		c.Read(roomtest.Cell, func(s *alerts.State) {
+			i, _ := s.Incident(in)
+			open = append(open, i)
+		})
+	}
+	people := map[alerts.PersonID]alerts.Subject{}
+	for n := range 5000 {
+		id := alerts.PersonID(fmt.Sprint(n))
+		people[id] = alerts.Subject{Person: id, Roles: []alerts.Role{alerts.GridWorker}, Home: roomtest.OtherBox}
+	}
+	var table asked.Table
+	b.Run("after a start", func(b *testing.B) {
+		for b.Loop() {
+			table = asked.Table{}
+			table.Requests(c.Rules, open, people, time.Now())
+		}
+	})
+	b.Run("unchanged", func(b *testing.B) {
+		for b.Loop() {
+			table.Requests(c.Rules, open, people, time.Now())
+		}
 	})
 }
 
