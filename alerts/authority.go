@@ -89,7 +89,7 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 func (r *Rules) postMayDecide(k Kind, in *Incident) bool {
 	switch k {
 	case KindResolved:
-		return r.IsTest(in) || r.dueForProposal(in) != nil || r.settled(in) || r.closedUponAnswer(in)
+		return r.IsTest(in) || r.dueForProposal(in) != nil || r.settled(in) || r.SettledByAssignee(in) || r.closedUponAnswer(in)
 	case KindReferred:
 		return r.dueReferral(in) != nil
 	case KindLevelChanged:

@@ -40,6 +40,9 @@ func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 		}
 		return &Supervised{Reason: string(c.Name)}, true
 	}
+	if r.SettledByAssignee(i) { // last: while it waits for its format, it must not hide the others
+		return &Resolved{Code: i.Claimed}, true
+	}
 	return nil, false
 }
 
@@ -86,7 +89,7 @@ func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 	if r.IsTest(i) && !i.Status.Closed() && len(i.Log) > 0 {
 		until = i.Log[0].At.Add(TestDuration)
 	}
-	if r.dueForProposal(i) != nil {
+	if r.dueForProposal(i) != nil || r.SettledByAssignee(i) {
 		return i.Log[0].At
 	}
 	until = first(until, first(r.nextInVillage(i), r.nextWithDepartment(i)))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -36,6 +37,12 @@ func (r Round) turn(day int) (int, bool) {
 
 // NamesWhoGoes reports whether the round is for somebody.
 func (r Round) NamesWhoGoes() bool { return r.Roster != "" || len(r.Turn) > 0 }
+
+// isNamedRound reports whether the incident is a round that is for somebody, so that nobody else is asked to take it.
+func (r *Rules) isNamedRound(i *Incident) bool {
+	names := func(d Round) bool { return d.NamesWhoGoes() && strings.HasPrefix(i.Raised.Round, d.ID+"/") }
+	return i.Raised.Source == FromRound && i.Level == "" && slices.ContainsFunc(r.Rounds, names)
+}
 
 // WhoGoes returns the person whose turn a due round is; empty: nobody, and a desk decides. gridOf returns the grid of a station.
 func (r *Rules) WhoGoes(d DueRound, people []Person, directory *Directory, now time.Time, gridOf func(StationID) string) PersonID {
@@ -114,7 +121,14 @@ func (r Round) Describe() string {
 	if len(r.On) > 0 {
 		text = "on " + join(r.On)
 	}
-	text += fmt.Sprintf(" at %02d:%02d in %s", int(r.At.Hours()), int(r.At.Minutes())%60, r.Grid)
+	place := r.Grid
+	switch {
+	case r.PerGrid:
+		place = "each grid of " + r.Township
+	case r.Township != "":
+		place = "each village of " + r.Township
+	}
+	text += fmt.Sprintf(" at %02d:%02d in %s", int(r.At.Hours()), int(r.At.Minutes())%60, place)
 	switch {
 	case r.Roster != "":
 		text += ", by whoever is on duty at " + string(r.Roster)

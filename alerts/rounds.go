@@ -18,6 +18,9 @@ type Round struct {
 	At       time.Duration `yaml:"at,clock"` // time of day
 	Roster   StationID     `yaml:"roster"`   // whoever is on duty there goes
 	Turn     []Role        `yaml:"turn"`     // or the grid's people of these roles, by turn
+
+	Township string `yaml:"township"` // instead of Grid: the name of a township, each of whose villages gets an incident
+	PerGrid  bool   `yaml:"per_grid"` // with Township: each grid gets one instead
 }
 
 // FromRound is the source of incidents raised by a round.
@@ -87,7 +90,7 @@ func (p *problems) rounds(r *Rules) {
 			"%s.category: there is no category %.40q", at, round.Category)
 		p.refuse(known && len(c.Rings) > 0 && !c.Test, "所选类别会发出报警，不能用于定期任务",
 			"%s.category: %s sounds an alarm, which a round must not do", at, round.Category)
-		p.required(at+".grid", round.Grid, maxID)
+		p.roundPlace(at, round, c)
 		p.required(at+".words", round.Words, maxWords)
 		p.whoGoes(r, at, round)
 		p.refuse(len(round.On) == 0 && (round.Every < 1 || round.Every > maxEvery), "请填写每隔几天（1 到 366），或选择每周哪几天",
@@ -96,4 +99,17 @@ func (p *problems) rounds(r *Rules) {
 			"%s.at: %v is not within a day", at, round.At)
 		seen[round.ID] = true
 	}
+}
+
+func (p *problems) roundPlace(at string, round Round, c Category) {
+	p.text(at+".grid", round.Grid, maxID)
+	p.text(at+".township", round.Township, maxID)
+	p.refuse(strings.TrimSpace(round.Grid+round.Township) == "", "请选一个地点，或选一个乡镇",
+		"%s.grid: is missing; name a grid or village, or give township", at)
+	p.refuse(round.Grid != "" && round.Township != "", "地点和乡镇只能选一项",
+		"%s: give grid (one place) or township (each of its villages), not both", at)
+	p.refuse(round.PerGrid && round.Township == "", "选了乡镇才能按网格分开发。请选乡镇，或取消勾选",
+		"%s.per_grid: needs township", at)
+	p.refuse(round.Township != "" && c.Test, "通信测试会让附近的手机都响，不能每个村各发一次。请改选一个地点",
+		"%s.township: a communication test would sound once for each village; give grid", at)
 }

@@ -71,3 +71,16 @@ func TestARoundThatCannotBe(t *testing.T) {
 		}
 	}
 }
+
+func TestARoundHasOnePlaceOrOneTownship(t *testing.T) {
+	for want, d := range map[string]Round{
+		"grid: is missing": {}, "not both": {Grid: "g", Township: "t"}, "per_grid: needs township": {Grid: "g", PerGrid: true},
+		"once for each village": {Township: "t", Category: "test"},
+	} {
+		r := testRules()
+		r.Rounds, r.Categories["test"] = []Round{d}, Category{Test: true}
+		if said := r.Check().Error(); !strings.Contains(said, want) {
+			t.Errorf("%q does not say %q", said, want)
+		}
+	}
+}

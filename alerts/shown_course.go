@@ -31,6 +31,8 @@ type ShownCourse struct {
 	Clocks        []ShownClock      `json:"clocks,omitempty" doc:"the clocks that have started"`
 
 	MediatorAsked *ShownMediatorRequest `json:"mediator_asked,omitempty" doc:"mediators were asked to join, and none has yet"`
+
+	AssigneeCloses bool `json:"assignee_closes,omitempty" doc:"somebody works on it, and an assigned person's feedback with an outcome closes it once every station has format 15"`
 }
 
 // ShownTurn is the turn of some of the village's people to take the incident. The latest that has begun counts.
@@ -155,6 +157,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 	}
 	if !i.Status.Closed() {
 		c.Lacks = r.MissingForResolution(i)
+		c.AssigneeCloses = r.assigneeCloses(i) && i.working()
 	}
 	for _, t := range r.VillageTurns(i) {
 		turn := ShownTurn{Roles: t.Roles, Person: t.Person, At: Stamp(t.At), First: t.First}

@@ -44,7 +44,7 @@ type VillageTurn struct {
 
 // VillageTurns returns whose turn it was, and will be if nobody takes the incident, in order of time.
 func (r *Rules) VillageTurns(i *Incident) (out []VillageTurn) {
-	if !r.villageKnows(i) || len(i.Log) == 0 {
+	if !r.villageKnows(i) || len(i.Log) == 0 || r.isNamedRound(i) {
 		return nil
 	}
 	level, from := r.Categories[i.Raised.Category].Level, 0

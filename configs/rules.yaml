@@ -152,12 +152,14 @@ tallies:
 # Recurring work: each round is an incident of its category, which the leading post or centre raises every so many days
 # (every) or on days of the week (on), at a time of day (at, county time). Rounds check a place, never a person.
 # Who goes finds it among his own work: whoever is on duty by a post's roster (roster), or the grid's people of some roles by turn
-# (turn), without those who are off duty. Without either, whoever wants to.
+# (turn), without those who are off duty. Without either, the village is asked.
+# The place is a grid or village (grid), or each village of a township (township, by name); with per_grid: true, each of its grids.
 # A round of the category test is a communication test: its alarm sounds around that grid, marked as a drill.
 rounds: []
 #  - {id: xinzhuang-fire, category: inspection, grid: xinzhuang, every: 7, at: 8h, words: 查看辛屯村消防通道、电线和液化气存放}
 #  - {id: xinzhuang-lanes, category: inspection, grid: xinzhuang, on: [mon, thu], at: 8h, turn: [grid_worker, grid_leader], words: 查看通道和路灯}
 #  - {id: xinzhuang-visit, category: visit, grid: xinzhuang, on: [wed], at: 14h, roster: hancun-post, words: 辅警驻村半天，看望独居老人，听取诉求}
+#  - {id: weekly, category: inspection, township: 韩村镇, on: [fri], at: 8h, turn: [grid_worker], words: 查看通道和路灯}
 #  - {id: monthly-test, category: test, grid: hancun, every: 30, at: 10h, words: 每月通信测试}
 archive: 720h # an incident is archived so long after the public's verdict, or after it was void or cancelled
 
@@ -721,6 +723,7 @@ categories:
       do: 'Walk the round, report each hazard you see'
       dont: Do not enter dangerous places alone
     level: village
+    village: [{tell: [grid_worker], within: 2h}, {tell: [grid_leader, village_cadre]}]
     codes:
       - {id: walked, name: {zh: 已巡查，无异常, en: 'Walked, nothing found'}, needs: [walk=fine]}
       - {id: reported, name: {zh: 已巡查，问题已上报, en: 'Walked, and reported what was found'}, needs: [walk=found]}
@@ -742,6 +745,7 @@ categories:
       do: 'Ask what is needed, answer it there or take it down'
       dont: Take nothing
     level: village
+    village: [{tell: [grid_worker], within: 2h}, {tell: [grid_leader, village_cadre]}]
     codes:
       - {id: visited, name: {zh: 已走访, en: Visited}, needs: [visit=home]}
       - {id: absent, name: {zh: 无人在家, en: Nobody at home}, needs: [visit=absent]}

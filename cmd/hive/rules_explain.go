@@ -151,7 +151,14 @@ func describeRound(r *alerts.Rules, d alerts.Round) string {
 	if len(d.On) > 0 {
 		zh = "每" + dayNames.Replace(joined(d.On))
 	}
-	zh += fmt.Sprintf(" %02d:%02d，地点 %s", int(d.At.Hours()), int(d.At.Minutes())%60, d.Grid)
+	place := d.Grid
+	switch {
+	case d.PerGrid:
+		place = d.Township + "的每个网格"
+	case d.Township != "":
+		place = d.Township + "的每个村"
+	}
+	zh += fmt.Sprintf(" %02d:%02d，地点 %s", int(d.At.Hours()), int(d.At.Minutes())%60, place)
 	switch {
 	case d.Roster != "":
 		zh += fmt.Sprintf("，由 %s 的值班人员去", d.Roster)

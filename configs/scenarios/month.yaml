@@ -514,7 +514,7 @@ courses:
       - {after: 20m, by: desk, do: registered}
       - {after: 2m, by: desk, do: appointed, at: "d+1 09:30", until: "d+1 11:00"}
       - {after: 1m, by: desk, do: assigned, person: $grid}
-      - {on: "d+1 09:40~1h", by: grid, do: feedback, words: 已上门办理, done: served}
+      - {on: "d+1 09:40~1h", by: grid, do: feedback, words: 已上门办理}
       - {after: 30m, by: desk, do: resolved, code: served}
       - {go: satisfied}
   served_today:
@@ -525,7 +525,7 @@ courses:
     steps:
       - {after: 10m, by: desk, do: registered}
       - {after: 5m, by: desk, do: assigned, person: $grid}
-      - {after: 90m, by: grid, do: feedback, words: 帮着在手机上办好了, done: served}
+      - {after: 90m, by: grid, do: feedback, words: 帮着在手机上办好了}
       - {after: 20m, by: desk, do: resolved, code: served}
       - {go: same_day}
   passed_on:
@@ -624,7 +624,7 @@ courses:
       - {after: 20m, by: desk, do: registered}
       - {after: 10m, by: desk, do: assigned, person: $grid}
       - {after: 1h, by: grid, do: feedback, words: 已围挡，报了修}
-      - {on: "d+1 15:00~2h", by: grid, do: feedback, words: 修好了, done: repaired}
+      - {on: "d+1 15:00~2h", by: grid, do: feedback, words: 修好了}
       - {after: 30m, by: desk, do: resolved, code: repaired, words: 已修复}
       - {go: satisfied}
   road:

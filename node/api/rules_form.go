@@ -58,6 +58,9 @@ type RuleRow struct {
 	Title   alerts.Text   `json:"title"`
 	Notes   []alerts.Text `json:"notes,omitempty" doc:"what the row has besides its fields"`
 	Fields  []RuleField   `json:"fields"`
+
+	Goes     []alerts.Text `json:"goes,omitempty" doc:"of a round: who would go, a line for each of its places"`
+	Warnings []alerts.Text `json:"warnings,omitempty" doc:"of a round: where it would not work yet; it can be saved all the same"`
 }
 
 // RuleField is one value of a row.

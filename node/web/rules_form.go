@@ -5,9 +5,12 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/rounds"
 	"hivemesh/node/internal/ruleoffers"
 	"hivemesh/node/internal/rulesform"
 )
@@ -25,11 +28,13 @@ type rulesFormServer struct {
 	members      Members
 	county       County
 	responders   Responders
+	homes        homes
+	now          func() time.Time
 	watchBriefly func() // makes other stations report presence
 }
 
 func newRulesFormServer(p *parts) *rulesFormServer {
-	return &rulesFormServer{members: p.members, county: p.county, responders: p.responders, watchBriefly: p.watchBriefly}
+	return &rulesFormServer{members: p.members, county: p.county, responders: p.responders, homes: p.homes, now: p.now, watchBriefly: p.watchBriefly}
 }
 
 func (s *rulesFormServer) routes(r *router) {
@@ -78,23 +83,47 @@ func (s *rulesFormServer) form(_ context.Context, c *call, in *rulesFormInput) (
 
 func (s *rulesFormServer) places() (p rulesform.Places) {
 	p.County = s.offeredTo()
-	grids, named := s.county.Territory().Grids(), map[string]int{}
-	for _, g := range grids {
-		named[g.Name]++
+	p.Rounds = rounds.County{Territory: s.county.Territory(), People: s.county.People()}
+	p.Grids = placesOfRounds(p.Rounds.Territory)
+	for _, st := range s.homes.all() {
+		p.Rounds.Stations = append(p.Rounds.Stations, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Township: st.Township, Place: st.Place})
 	}
-	for _, g := range grids {
-		name := alerts.Text{Zh: g.Name, En: g.Name}
-		if parent := s.county.Territory().Area(g.Parent); parent != nil && named[g.Name] > 1 {
-			name = alerts.Textf("%s %s", "%s %s", parent.Name, g.Name)
-		}
-		p.Grids = append(p.Grids, alerts.Coded{ID: g.ID, Name: name})
+	for _, name := range p.Rounds.Townships() {
+		p.Townships = append(p.Townships, alerts.Coded{ID: name, Name: alerts.Text{Zh: name, En: name}})
+	}
+	goesOut := func(shift alerts.Slot) bool {
+		return (shift.Duty == alerts.DutyPatrol || shift.Duty == alerts.DutyOfficer) && shift.Until.After(s.now())
 	}
 	for _, st := range s.members.Stations() {
-		if st.Kind.Trusted() {
-			p.Posts = append(p.Posts, alerts.Coded{ID: string(st.ID), Name: alerts.Text{Zh: st.Name, En: st.Name}})
+		if !st.Kind.Trusted() {
+			continue
+		}
+		p.Posts = append(p.Posts, alerts.Coded{ID: string(st.ID), Name: alerts.Text{Zh: st.Name, En: st.Name}})
+		if d := s.county.Directory(); d != nil && slices.ContainsFunc(d.Rosters[st.ID], goesOut) {
+			p.Rostered = append(p.Rostered, st.ID)
 		}
 	}
 	return p
+}
+
+// placesOfRounds returns the villages and grids. Namesakes are told apart by their township.
+func placesOfRounds(t *alerts.Territory) (out []alerts.Coded) {
+	named := map[string]int{}
+	for k := range t.Areas {
+		a := &t.Areas[k]
+		name := rounds.NameOf(t, a)
+		sameAsGrid := func(g alerts.Area) bool { return g.Parent == a.ID && g.Name == a.Name }
+		if a.Kind == alerts.AreaGrid || a.Kind == alerts.AreaVillage && !slices.ContainsFunc(t.Areas, sameAsGrid) {
+			out = append(out, alerts.Coded{ID: a.ID, Name: alerts.Text{Zh: name, En: name}})
+			named[name]++
+		}
+	}
+	for k, place := range out {
+		if named[place.Name.Zh] > 1 {
+			out[k].Name = alerts.Textf("%s %s", "%s %s", t.Township(alerts.Place{Grid: place.ID}), place.Name)
+		}
+	}
+	return out
 }
 
 type hearingInput struct{ Body api.HearingRequest }

@@ -96,16 +96,19 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await sheet.getByLabel('发现了什么').fill('电线老化，接头裸露');
     await sheet.getByRole('button', { name: '上报', exact: true }).click();
     await sheet.getByRole('button', { name: '知道了' }).click();
-    await more(worker, /^记(一步|进展)$/);
-    await sheet.getByLabel('见到人').check();
-    await sheet.getByLabel('做了什么、看到什么').fill('老人身体尚好，缺降压药');
-    await shot(worker, 'patrol-work');
-    await sheet.getByRole('button', { name: '记下' }).click();
-    await worker.getByRole('main').getByText('老人身体尚好，缺降压药').first().waitFor();
     await detail(desk).getByText(/由此上报: 消防隐患/).waitFor();
 
-    await press(desk, '办结');
-    await desk.getByRole('dialog').getByRole('button', { name: '确定' }).click();
+    // One form closes it, without the desk.
+    await shot(worker, 'patrol-sent');
+    await worker.getByRole('button', { name: '办好了' }).click();
+    await sheet.getByRole('button', { name: '已走访' }).click();
+    await sheet.getByText('请先写一句').waitFor();
+    await sheet.getByLabel(/必填/).fill('老人身体尚好，缺降压药');
+    await shot(worker, 'patrol-work');
+    await sheet.getByRole('button', { name: '已走访' }).click();
+    await worker.getByText('马上报：已走访').waitFor();
+    assert.equal(await worker.getByRole('button', { name: /办不了|去不了|办好了/ }).count(), 0);
+    await worker.getByText('已经办好了').waitFor();
     await queue(desk).getByRole('button', { name: /入村走访/ }).waitFor({ state: 'detached' });
     await lookUp();
     await kiosk.getByText('办得怎么样？').waitFor();

@@ -135,14 +135,12 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await worker.getByText(/开庭传票/).waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
   await worker.getByRole('button', { name: '办好了' }).click();
-  await worker.getByRole('button', { name: /^已送达/ }).click();
   const step = worker.getByRole('dialog').locator('form');
-  await step.getByLabel('本人签收').check();
   await step.getByLabel(/做了什么/).fill('本人当面签收');
   await attach(worker, step);
   await shot(worker, 'receipt');
-  await step.getByRole('button', { name: '记下' }).click();
-  await worker.getByText('马上报：已送达').waitFor(); // the outcome follows its step without another touch
+  await step.getByRole('button', { name: '已送达 本人签收' }).click();
+  await worker.getByText('马上报：已送达').waitFor();
 
   const asked = court.getByRole('region', { name: '我请办的事' });
   await asked.getByRole('button', { name: /送文书.*(已报办好|已办完)/ }).click();

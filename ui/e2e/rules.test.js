@@ -303,6 +303,11 @@ test('a new round is saved once it has a place and a task', long, async () => {
   await page.getByText('请先在“辖区”里上传它的边界').waitFor();
   await shot(page, 'rules-round');
   await page.getByLabel('地点', { exact: true }).selectOption({ index: 1 });
+  await page.getByLabel('或整个乡镇的每个村').selectOption('韩村镇');
+  await page.getByLabel('网格员', { exact: true }).check();
+  await page.getByText('辛屯村：周敏', { exact: true }).waitFor();
+  await page.getByText(/^没有人会去.*南石村/).scrollIntoViewIfNeeded();
+  await shot(page, 'rules-round-who');
   await page.getByLabel('周四').check();
   await page.getByLabel('任务内容', { exact: true }).fill('查看消防通道');
   await save('新增定期任务');

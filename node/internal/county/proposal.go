@@ -86,6 +86,9 @@ var newerKeys = []struct {
 	{alerts.FormatVillage, "village, post, chooses, and on, roster and turn of rounds", "村里先办的设置，以及定期任务的“每周哪几天”和“谁去”", (*alerts.Rules).NeedsFormatVillage},
 	{alerts.FormatRoles, "roles, the clock department, and referred and replied under moves", "部门、自设角色和部门答复时限", (*alerts.Rules).NeedsFormatRoles},
 	{alerts.FormatTallies, "tallies", "统计项目", func(r *alerts.Rules) bool { return len(r.Tallies) > 0 }},
+	{alerts.FormatGrids, "township and per_grid of rounds", "发给整个乡镇的定期任务", func(r *alerts.Rules) bool {
+		return slices.ContainsFunc(r.Rounds, func(d alerts.Round) bool { return d.Township != "" })
+	}},
 	{alerts.FormatCorrection, "corrected under moves", "更正警情的权限", (*alerts.Rules).NeedsFormatCorrection},
 	{alerts.FormatTeam, "the rows about leading an alarm under moves", "带队找人的权限", (*alerts.Rules).NeedsFormatTeam},
 	{alerts.FormatNearby, "nearby of a category", "报警时显示哪些消火栓、水塘、除颤仪的设置", (*alerts.Rules).NeedsFormatNearby},

@@ -167,10 +167,14 @@ func (x *comparison) stations() {
 	}
 }
 
-// rounds adds those that can no longer be raised, because their grid is unknown.
+// rounds adds those that can no longer be raised, because their grid or township is unknown.
 func (x *comparison) rounds() {
 	placed := func(t *alerts.Territory, grid string) bool { a := t.Area(grid); return a != nil && a.Centre != nil }
 	for _, round := range x.rules.Rounds {
+		if round.Township != "" {
+			x.townshipRound(round)
+			continue
+		}
 		ran := slices.ContainsFunc(x.Rules.Rounds, func(old alerts.Round) bool { return old.ID == round.ID && placed(x.Territory, old.Grid) })
 		if ran && !placed(x.territory, round.Grid) {
 			grid := "它要去的网格"
@@ -184,5 +188,17 @@ func (x *comparison) rounds() {
 				Do: alerts.Textf("保留该网格，或在“规则”里让这项任务改用别的网格", "keep the grid, or name another one under rounds in the rules"),
 			})
 		}
+	}
+}
+
+func (x *comparison) townshipRound(round alerts.Round) {
+	named := func(a alerts.Area) bool { return a.Kind == alerts.AreaTownship && a.Name == round.Township }
+	if slices.ContainsFunc(x.Territory.Areas, named) && !slices.ContainsFunc(x.territory.Areas, named) {
+		x.add(Loss{
+			Kind: "round", ID: round.ID,
+			What: alerts.Textf("定期任务“%[3]s”不再发给各村：辖区中没有%[2]s", "the round %[1]s loses its villages: the territory has no township %[2]s",
+				round.ID, round.Township, x.rules.Categories[round.Category].Name),
+			Do: alerts.Textf("保留乡镇的名称，或更改后在“规则”里给这项任务重选乡镇", "keep the township's name, or name another one under rounds in the rules"),
+		})
 	}
 }

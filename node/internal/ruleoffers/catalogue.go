@@ -22,6 +22,17 @@ var catalogue = []offer{
 		does: always(say("现在“民生服务”都到派出所调度台。改后先交给本村的网格员，再到网格长、村干部，办好就自动办结；村里没人接或办不了，才转到乡镇。",
 			"Today every service goes to the police desk. Afterwards the village's grid workers are asked, then its grid leaders and cadres. Only what they do not take or cannot do goes to the township.")),
 	},
+	{
+		id: "visits", title: say("走访、巡查先找网格员", "Visits and inspections go to the grid worker first"), format: alerts.FormatGrids,
+		lacks: func(r *alerts.Rules) bool { return len(visitsWithoutTiers(r)) > 0 },
+		write: func(d draft) {
+			for _, id := range visitsWithoutTiers(d.rules) {
+				d.addTiers(id)
+			}
+		},
+		does: always(say("现在村民预约的走访、没指定人的巡查，都等派出所调度台派人。改后先交给本村的网格员，再到网格长、村干部。指定了谁去的定期任务仍由他去。",
+			"Today a booked visit, and an inspection that names nobody, wait for the police desk. Afterwards the village's grid workers are asked, then its grid leaders and cadres. A round that names who goes still goes to that person.")),
+	},
 	group{"proposal_group", "proposal"}.offer("proposals", say("民意参政组：村民可以提意见建议", "The proposals group: residents make proposals"),
 		say("新增类别“意见建议”。村民提的建议先交给本村的民意参政组，没人接再交给村干部，要按时答复。",
 			"Adds the category Proposal. A proposal goes to the village's proposals group, then to its cadres, and is answered by a deadline.")),

@@ -85,6 +85,10 @@ func settle(d draft) {
 	}
 }
 
+func visitsWithoutTiers(r *alerts.Rules) []string {
+	return slices.DeleteFunc([]string{"inspection", "visit"}, func(id string) bool { return len(missingTiers(r, id)) == 0 })
+}
+
 func (d draft) addTiers(id string) {
 	c := d.rules.Categories[id]
 	c.Village = missingTiers(d.rules, id)

@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	plan "hivemesh/node/internal/rounds"
 	"hivemesh/node/internal/ruleoffers"
 )
 
@@ -85,7 +86,9 @@ var fieldsOf = map[string][]field{
 	clocks: clockFields("", "", say("不限", "no limit")),
 	rounds: {
 		{id: "category", kind: one, label: say("任务类别", "Category"), choices: "tasks", required: true},
-		{id: "grid", kind: one, label: say("地点", "Place"), choices: "grids", required: true},
+		{id: "grid", kind: one, label: say("地点", "Place"), choices: "grids", excludes: "township"},
+		{id: "township", kind: one, label: say("或整个乡镇的每个村", "Or each village of a township"), choices: "townships", excludes: "grid"},
+		{id: "per_grid", kind: flag, label: say("每个网格单独一件", "One for each grid"), none: no},
 		{id: "words", kind: text, label: say("任务内容", "What to do"), most: maxWords, required: true},
 		{id: "every", kind: number, group: "when", label: say("每隔几天", "Every so many days"), most: 366, excludes: "on"},
 		{id: "on", kind: several, group: "when", label: say("每周哪几天", "Days of the week"), choices: "days", excludes: "every"},
@@ -185,6 +188,8 @@ func (p Places) rowsOf(r *alerts.Rules) (out []row) {
 		title := cmp.Or(r.Categories[round.Category].Name, say("定期任务", "Round"))
 		if place, known := nameIn(p.Grids, round.Grid); known {
 			title = alerts.Textf("%s（%s）", "%s (%s)", title, place)
+		} else if round.Township != "" {
+			title = alerts.Textf("%s（%s各村）", "%s (villages of %s)", title, round.Township)
 		}
 		out = append(out, row{rounds, round.ID, title, round})
 	}
@@ -236,6 +241,10 @@ type Places struct {
 	Grids  []alerts.Coded
 	Posts  []alerts.Coded // stations that have a roster
 	County ruleoffers.County
+
+	Townships []alerts.Coded     // by name
+	Rounds    plan.County        // zero: the form does not say who would go
+	Rostered  []alerts.StationID // posts with a coming shift that rounds are given to
 }
 
 func coded(id, zh, en string) alerts.Coded { return alerts.Coded{ID: id, Name: say(zh, en)} }
@@ -290,7 +299,7 @@ func (p Places) names(r *alerts.Rules) map[string][]alerts.Coded {
 	}
 	all := allRoles(r)
 	return map[string][]alerts.Coded{
-		"grades": grades, "days": days, "grids": p.Grids, "posts": p.Posts, "tasks": tasks, "woken": all, "turns": all, "shipped": shippedRoles,
+		"grades": grades, "days": days, "grids": p.Grids, "townships": p.Townships, "posts": p.Posts, "tasks": tasks, "woken": all, "turns": all, "shipped": shippedRoles,
 		"travel": travel, "evidence": evidence, "nearby": nearbyKinds(), departments: append([]alerts.Coded{{Name: notRouted}}, all...),
 	}
 }

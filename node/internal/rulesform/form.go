@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	plan "hivemesh/node/internal/rounds"
 	"hivemesh/node/internal/ruleoffers"
 	"hivemesh/node/internal/yamledit"
 	"hivemesh/node/textfile"
@@ -86,7 +87,7 @@ func (p Places) edit(form *api.RulesForm, base *alerts.Rules, edits []api.RuleEd
 }
 
 func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
-	names := p.names(r)
+	names, crews := p.names(r), map[string]*plan.Crew{}
 	form.Choices = map[string][]alerts.Coded{"grids": append([]alerts.Coded{}, p.Grids...)}
 	for _, at := range rows {
 		if at.section == signIn && r.SignIn == nil && !p.County.Reads(alerts.FormatRights) {
@@ -95,7 +96,14 @@ func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
 		shown := api.RuleRow{Section: at.section, ID: at.id, Title: at.title, Notes: notes(at)}
 		c, _ := at.value.(alerts.Category)
 		noRoutes := len(c.Refers) == 0 && !p.County.Reads(alerts.FormatAffairs)
+		round, isRound := at.value.(alerts.Round)
+		if isRound {
+			p.showWhoGoes(&shown, r, round, crews)
+		}
 		for _, f := range at.fields() {
+			if isRound && p.hides(round, f) {
+				continue
+			}
 			if f.hidden || f.group == refers && noRoutes {
 				continue
 			}
@@ -107,6 +115,14 @@ func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
 		}
 		form.Rows = append(form.Rows, shown)
 	}
+}
+
+// hides reports whether a field of a round is empty, and cannot be given yet.
+func (p Places) hides(round alerts.Round, f field) bool {
+	if round.Township != "" || round.PerGrid {
+		return false
+	}
+	return f.id == "per_grid" || f.id == "township" && !p.County.Reads(alerts.FormatGrids)
 }
 
 // offer adds the choices of a field to those of the form, and returns their key. What the field has already is always among

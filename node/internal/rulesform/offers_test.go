@@ -15,7 +15,7 @@ import (
 	"hivemesh/node/internal/ruleoffers"
 )
 
-const allOffers = "settle service proposals review errands broken lamps water"
+const allOffers = "settle service visits proposals review errands broken lamps water"
 
 func released(t *testing.T, commit string, replace ...string) string {
 	t.Helper()
@@ -143,9 +143,9 @@ func TestWhatCannotApplyIsNotOffered(t *testing.T) {
 	}{
 		{"a new county", shipped, places.County, "lamps water"},
 		{"an older station", released(t, "ca5fc7b"), older, "settle service proposals review errands broken"},
-		{"no such categories", without.Text, places.County, "service proposals review errands"},
+		{"no such categories", without.Text, places.County, "service visits proposals review errands"},
 		{"ids and names in other use", released(t, "ca5fc7b", "  visit:\n", "  errand:\n", "  union: {", "  review_group: {", "zh: 共青团", "zh: 民意参政组",
-			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle service broken lamps"},
+			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle service visits broken lamps"},
 		{"another question", strings.Replace(shipped, "{id: lamp,", "{id: light,", 1), places.County, "water"},
 		{"all goes elsewhere", fill(t, in("public_facility", "refers.all.to=民政所")...).Text, places.County, ""},
 	} {

@@ -28,6 +28,9 @@ func (s *Scheduler) checkLifecycles() {
 	}
 	if now.Sub(s.lifecyclesChecked) < lifecycleInterval {
 		s.followUpAtOnce(now, countyTime)
+		if s.roundsBusy {
+			s.raiseDueRounds(now, countyTime)
+		}
 		return
 	}
 	s.lifecyclesChecked = now
@@ -85,6 +88,9 @@ func (s *Scheduler) checkLifecycle(i *alerts.Incident, archive bool, now, county
 	}
 	if _, agreed := s.peer.AgreedTime(); ok && !agreed && body.Kind() == alerts.KindArchived {
 		return // archiving deletes the caller's number, so it waits for the end of a dispute
+	}
+	if ok && body.Kind() == alerts.KindResolved && s.county.Rules().SettledByAssignee(i) {
+		ok = s.county.Understands(alerts.FormatGrids)
 	}
 	if what := (subject{incident: i.ID}); !ok {
 		s.timers.stop(deadlineDue, what)

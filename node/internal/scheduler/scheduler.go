@@ -94,6 +94,7 @@ type Scheduler struct {
 	lifecyclesChecked time.Time // when deadlines were last checked
 	settledChecked    time.Time // when it was last checked what villages have settled
 	checkInsSwept     time.Time // when the starts of check-in timers that have ended were last dropped
+	roundsBusy        bool      // the last look at the rounds found work, so the next does not wait a minute
 
 	stop, done chan struct{}
 }

@@ -1302,6 +1302,10 @@ export interface Shown {
   answers?: ShownAnswer[];
   appointment?: ShownAppointment;
   assigned?: ShownAssignment[];
+  /**
+   * somebody works on it, and an assigned person's feedback with an outcome closes it once every station has format 15
+   */
+  assignee_closes?: boolean;
   called?: EmergencyCalled[];
   caller?: Caller;
   /**
@@ -4884,6 +4888,10 @@ export interface IncidentDetail {
   answers?: ShownAnswer[];
   appointment?: ShownAppointment;
   assigned?: ShownAssignment[];
+  /**
+   * somebody works on it, and an assigned person's feedback with an outcome closes it once every station has format 15
+   */
+  assignee_closes?: boolean;
   called?: EmergencyCalled[];
   caller?: Caller;
   /**
@@ -7018,6 +7026,10 @@ export interface RuleOffers {
 }
 export interface RuleRow {
   fields: RuleField[];
+  /**
+   * of a round: who would go, a line for each of its places
+   */
+  goes?: Text[];
   id: string;
   /**
    * what the row has besides its fields
@@ -7025,6 +7037,10 @@ export interface RuleRow {
   notes?: Text[];
   section: string;
   title: Text;
+  /**
+   * of a round: where it would not work yet; it can be saved all the same
+   */
+  warnings?: Text[];
 }
 export interface RulesForm {
   /**

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Category, Shown } from '../api/api';
-import { isComplete, stepsFor, wayTo } from './outcomes';
+import { endingsOf, isComplete, stepsFor, wayTo } from './outcomes';
 
 const quarrel = (needs: string[] = []): Category =>
   ({
@@ -27,6 +27,15 @@ it('records the steps that an outcome implies, and none twice', () => {
 it('never guesses a result or evidence', () => {
   expect(wayTo('handed', after(), hazard, worker).first?.id).toBe('inspect');
   expect(wayTo('agreed', after(['hear']), quarrel(['agreement']), mediator)).toMatchObject({ along: [], first: { id: 'mediate' } });
+});
+
+it('fills in one step from the form, with an ending for each result, and leads to the first of two', () => {
+  expect(endingsOf('handed', after(), hazard, worker).map((e) => e.along[0]?.result)).toEqual(['confirmed', 'unfounded']);
+  const stored = quarrel(['agreement']);
+  expect(endingsOf('agreed', after(['hear']), stored, mediator)).toMatchObject([{ along: [{ step: 'mediate' }, { step: 'agreement' }], filled: { id: 'agreement' } }]);
+  expect(endingsOf('agreed', after(['hear']), stored, worker)).toEqual([]);
+  const two = { steps: ['look', 'mend'].map((id) => ({ id, needed: true, evidence: ['words'] })) } as Category;
+  expect(endingsOf('done', after(), two, worker)).toMatchObject([{ along: [], first: { id: 'look' } }]);
 });
 
 it('bars an outcome that needs a step of another role, until that is recorded', () => {

@@ -22,21 +22,51 @@ function chain(i: Shown, c: Category | undefined, row: Row): Row[] {
   return before && !isDone(i, before) ? [...chain(i, c, before), row] : [row];
 }
 
-/** The step as an event, if the outcome leaves nothing to ask about it. */
-function implied(row: Row, needs: readonly string[]): Stepped | undefined {
+/** The results of a step that an outcome takes. */
+function resultsFor(row: Row, needs: readonly string[]): string[] {
   const wanted = needs.find((n) => n.startsWith(`${row.id}=`))?.slice(row.id.length + 1).split('|');
-  const [result, other] = wanted ?? (row.passes?.length ? row.passes : (row.results ?? []).map((r) => r.id));
-  if (other || row.dated || row.evidence?.length) return undefined;
-  return { kind: 'stepped', step: row.id, ...(result ? { result } : {}) };
+  return wanted ?? (row.passes?.length ? row.passes : (row.results ?? []).map((r) => r.id));
 }
 
+const stepped = (row: Row, result: string | undefined): Stepped => ({ kind: 'stepped', step: row.id, ...(result ? { result } : {}) });
+
+/** The step as an event, if the outcome leaves nothing to ask about it. */
+function implied(row: Row, needs: readonly string[]): Stepped | undefined {
+  const [result, other] = resultsFor(row, needs);
+  return other || row.dated || row.evidence?.length ? undefined : stepped(row, result);
+}
+
+const stepsTo = (code: string, i: Shown, c: Category | undefined): Row[] => [...new Set(missingSteps(i, c, code).flatMap((row) => chain(i, c, row)))];
+
+const needsOf = (code: string, c: Category | undefined): string[] => c?.codes?.find((k) => k.id === code)?.needs ?? [];
+
 export function wayTo(code: string, i: Shown, c: Category | undefined, roles: Roles): Way {
-  const rows = [...new Set(missingSteps(i, c, code).flatMap((row) => chain(i, c, row)))];
+  const rows = stepsTo(code, i, c);
   const barred = rows.filter((row) => !isAllowedFor(row, roles)).pop();
   if (barred) return { along: [], barred };
-  const needs = c?.codes?.find((k) => k.id === code)?.needs ?? [];
-  const along = rows.flatMap((row) => implied(row, needs) ?? []);
+  const along = rows.flatMap((row) => implied(row, needsOf(code, c)) ?? []);
   return along.length === rows.length ? { along } : { along: [], first: rows[0] };
+}
+
+/** A way to an outcome from a form that has words and a photo. */
+export interface Ending extends Way {
+  /** The step of `along` that gets the words and the photo. */
+  filled?: Row;
+  /** Its result, if the outcome takes several. */
+  result?: string;
+}
+
+/** The form fills in one step, with an ending for each result that it may have. Further steps and dates are recorded first. */
+export function endingsOf(code: string, i: Shown, c: Category | undefined, roles: Roles): Ending[] {
+  const way = wayTo(code, i, c, roles);
+  if (way.barred) return [];
+  const [rows, needs] = [stepsTo(code, i, c), needsOf(code, c)];
+  const [filled, another] = rows.filter((row) => !implied(row, needs));
+  if (!filled || another) return [way];
+  if (filled.dated || filled.evidence?.includes('voice')) return [way];
+  const along = (result: string | undefined): Stepped[] => rows.map((row) => implied(row, needs) ?? stepped(row, result));
+  const results = resultsFor(filled, needs);
+  return results.length > 1 ? results.map((result) => ({ along: along(result), filled, result })) : [{ along: along(results[0]), filled }];
 }
 
 /** The steps that the person can record now. */

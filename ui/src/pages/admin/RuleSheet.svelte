@@ -61,6 +61,15 @@
           {/each}
         {/if}
       </div>
+      {#if group === 'who'}
+        <div role="status" class="goes">
+          {#each row.warnings ?? [] as warning, k (k)}<p class="notice">{warning[chosen.language]}</p>{/each}
+          {#if row.goes}
+            <h4>{say('rules.goes')}</h4>
+            <ul>{#each row.goes as line, k (k)}<li>{line[chosen.language]}</li>{/each}</ul>
+          {/if}
+        </div>
+      {/if}
       {#if !group && door}
         <p>{door === 'front' ? say('rules.button.front') : say('rules.button.behind', { door: say(`door.${door}`) })}</p>
       {/if}
@@ -106,6 +115,16 @@
     grid-template-columns: repeat(auto-fill, minmax(190px, 1fr));
     gap: 14px;
     margin: 4px 0;
+  }
+  .goes {
+    display: grid;
+    gap: 6px;
+  }
+  h4 {
+    margin: 0;
+  }
+  ul {
+    columns: 260px;
   }
   @media (min-width: 801px) {
     .back {

@@ -31,7 +31,7 @@
   {@const { until } = i.mediator_asked}
   <p class="notice" role="note">{until ? say('work.mediator.until', { time: spanWords(until, undefined, clock.now) }) : say('work.mediator.asked')}</p>
 {:else if i.in_village}
-  <p class="quiet" role="note">{i.coming || i.claimed ? say('village.desk.taken') : who ? say('village.desk', { who }) : say('desk.queue.asked')}</p>
+  <p class="quiet" role="note">{i.coming || i.claimed || i.assignee_closes ? say('village.desk.taken') : who ? say('village.desk', { who }) : say('desk.queue.asked')}</p>
 {:else if cameUp}
   <div class="row" role="group" aria-label={say('village.down')}>
     {#if sending}

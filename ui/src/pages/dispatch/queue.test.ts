@@ -148,6 +148,13 @@ describe('what a village is settling', () => {
     expect(folded({ clocks: [{ name: 'close', began, limit: 59 }] }), 'it is overdue').toBe(false);
   });
 
+  it('folds a round for as long as its person has it, answered or not', () => {
+    const round = { source: 'round', turns: [], assigned: [{ person: 'chen' }] } as unknown as Shown;
+    const clocks = [{ name: 'answer', began: new Date(now - 60_000).toISOString(), limit: 1 }] as NonNullable<Shown['clocks']>;
+    expect(isSettling(lamp({ ...round, clocks, in_village: false, assignee_closes: true }), now, reaches)).toBe(true);
+    expect(whyStuck(lamp(round), now, reaches)).toBe('nobody');
+  });
+
   it('stays folded until the people are loaded', () => expect(isSettling(lamp(), now, reachOf({ rolesAt: () => undefined }))).toBe(true));
 });
 

@@ -21,9 +21,16 @@ export function reachOf(people: Pick<People, 'rolesAt'>): (i: Shown) => boolean 
   };
 }
 
-const isTaken = (i: Shown): boolean => Boolean(i.coming || i.assigned?.length || i.steps?.length || i.claimed);
+/** Whether the person who was sent on a round has it still. */
+const isRoundInHand = (i: Shown): boolean => i.source === 'round' && Boolean(i.assignee_closes);
 
-const isOverdue = (i: Shown, now: number): boolean => (i.clocks ?? []).some((c) => !c.stopped && Date.parse(c.began) + c.limit * 1000 < now);
+const isTaken = (i: Shown): boolean => Boolean(i.coming || (i.source === 'round' ? i.assignee_closes : i.assigned?.length) || i.steps?.length || i.claimed);
+
+function isOverdue(i: Shown, now: number): boolean {
+  // A round is the day's work, and needs no answer beforehand.
+  const running = (i.clocks ?? []).filter((c) => !c.stopped && !(c.name === 'answer' && isRoundInHand(i)));
+  return running.some((c) => Date.parse(c.began) + c.limit * 1000 < now);
+}
 
 /** Whether somebody in the village referred the matter and still has it: he gets the department's answer, and closes it. */
 function isReferredByHolder(i: Shown): boolean {
@@ -33,7 +40,7 @@ function isReferredByHolder(i: Shown): boolean {
   return Boolean(by && i.responders?.some((r) => r.person === by));
 }
 
-const isVillages = (i: Shown): boolean => Boolean(i.in_village) || isReferredByHolder(i);
+const isVillages = (i: Shown): boolean => Boolean(i.in_village) || isRoundInHand(i) || isReferredByHolder(i);
 
 function awaitsResolving(i: Shown, now: number): boolean {
   // An outcome that a department proposes waits for whoever referred the matter.

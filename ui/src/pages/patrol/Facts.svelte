@@ -3,7 +3,7 @@
   import { whereWords } from '../../lib/desk/where';
   import { isGood } from '../../lib/geo/fix';
   import { isClosed } from '../../lib/incident/closed';
-  import { isUnderWay } from '../../lib/incident/participation';
+  import { isRoutine, isUnderWay } from '../../lib/incident/participation';
   import { clock } from '../../lib/time/clock.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import News from '../../parts/News.svelte';
@@ -29,8 +29,8 @@
   const { desk, incident: i, me, category } = $derived(task);
   const into = $derived(desk.county.incidents.get(i.merged_into ?? i.mine?.merged_into ?? ''));
   const lost = $derived(!task.matter && isUnderWay([i], me) && !isGood(desk.own.fix, clock.now));
-  /** Rounds and visits: the village's own, but nothing that it settles. */
-  const visits = $derived(task.works && task.part.assigned && category?.level === 'village' && !category.village);
+  /** Whoever is sent on a round or a visit can look after other things on the way. */
+  const visits = $derived(task.works && task.part.assigned && (isRoutine(i, me) || ['visit', 'inspection'].includes(i.category)));
 </script>
 
 {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}

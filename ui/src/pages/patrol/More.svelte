@@ -8,7 +8,7 @@
   import Menu from '../../parts/Menu.svelte';
   import { hasLead } from '../../team/people';
   import { say, type Key } from '../../words/words.svelte';
-  import { hasAgreement, settles, withUnsent } from './closing.svelte';
+  import { hasAgreement, isFinished, settles, withUnsent } from './closing.svelte';
   import { mayMarkGround } from './MarkGround.svelte';
   import { maySayFound } from './SayFound.svelte';
   import type { Sheet, Task } from './task.svelte';
@@ -28,7 +28,7 @@
     [under && i.chase, 'unseen', 'phone.clue.unseen'],
     [!over && maySayFound(task), 'found', 'kiosk.found'],
     [reports && stepsFor(withUnsent(desk, i), category, desk.session.person?.roles).length, 'step', 'patrol.did'],
-    [closes, 'outcome', hasAgreement(i, category) ? 'sheet.outcome.other' : 'village.done'],
+    [closes && !isFinished(desk, i), 'outcome', hasAgreement(i, category) ? 'sheet.outcome.other' : 'village.done'],
     [reports && !closes, 'word', 'patrol.word'],
     [works, 'hazard', 'found.raise'],
     [task.refers, 'refer', 'refer.button'],

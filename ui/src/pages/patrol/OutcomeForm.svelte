@@ -4,23 +4,27 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
-  import { lackingEvidence, wayTo } from '../../lib/incident/outcomes';
+  import { endingsOf, lackingEvidence, type Ending } from '../../lib/incident/outcomes';
   import Dialog from '../../parts/Dialog.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { alongWords } from '../../words/outcomes';
+  import { codedWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import { heldFor, sendUnlessUndone, withUnsent } from './closing.svelte';
   import WorkForm from './WorkForm.svelte';
 
-  // How a small matter came out: one button for each outcome that this person can reach. One that needs a step first leads
-  // there, and is reported once the step has given it all that it needs.
+  // How a small matter came out: one button for each outcome that this person can reach. It records the outcome's step too.
+  // One that needs more leads to its first step, and is reported once it has all that it needs.
   const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
 
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`work.${i.id}.outcome`, { words: '' });
   let photo = $state<Blob>();
   let form = $state<HTMLFormElement>();
+  let field = $state<HTMLTextAreaElement>();
+  /** An outcome was touched without the words that it needs. */
+  let wordsAsked = $state(false);
   /** The step that is being recorded, and the outcome that waits for it. */
   let stepping = $state('');
   let waiting = $state('');
@@ -28,26 +32,47 @@
   const category = $derived(desk.county.category(i.category));
   /** A category without outcomes takes any. */
   const codes = $derived<Coded[]>(category?.codes?.length ? category.codes : [{ id: say('village.done'), name: { zh: say('village.done'), en: say('village.done') } }]);
-  const outcomes = $derived(codes.map((code) => ({ code, way: wayTo(code.id, withUnsent(desk, i), category, desk.session.person?.roles) })).filter((o) => !o.way.barred));
-  const written = $derived(lackingEvidence(i).filter((k) => k !== 'photo'));
-  const lacksPhoto = $derived(lackingEvidence(i).includes('photo') && !photo);
+  const known = $derived(withUnsent(desk, i));
+  const outcomes = $derived(codes.flatMap((code) => endingsOf(code.id, known, category, desk.session.person?.roles).map((way) => ({ code, way }))));
+
+  const required = (way: Ending): Evidence['kind'][] => (way.first ? [] : [...lackingEvidence(known), ...(way.filled?.evidence ?? [])]);
+  const needsWords = (way: Ending): boolean => required(way).some((k) => k !== 'photo');
+  const lacksPhoto = (way: Ending): boolean => required(way).includes('photo') && !photo;
+  const written = $derived(outcomes.some((o) => needsWords(o.way)));
+
+  function hint(way: Ending): string {
+    if (way.result) return codedWords(way.filled?.results, way.result);
+    return alongWords({ ...way, along: way.along.filter((s) => s.step !== way.filled?.id) }, category) || (written && !needsWords(way) ? say('work.words.needless') : '');
+  }
+
+  /** The words as each of these kinds of evidence, and the photo. */
+  function evidenceOf(kinds: Evidence['kind'][], words: string, withPhoto: boolean): { evidence?: Evidence[] } {
+    const evidence: Evidence[] = kinds.filter((k) => k !== 'photo').map((kind) => ({ kind, words }));
+    if (photo && withPhoto) evidence.push({ kind: 'photo', sha256: photoPlaceholder });
+    return evidence.length ? { evidence } : {};
+  }
 
   function choose({ code, way }: (typeof outcomes)[number]): void {
     [stepping, waiting] = way.first ? [way.first.id, code.id] : ['', ''];
     if (way.first) return;
     const words = (draft.value.words = draft.value.words.trim());
-    if (!form?.reportValidity() || (written.length && !words)) return;
+    wordsAsked = needsWords(way) && !words;
+    if (wordsAsked) field?.focus();
+    if (wordsAsked || !form?.reportValidity()) return;
+    const { filled } = way;
     const name = code.name[chosen.language];
-    const evidence: Evidence[] = [...written.map((kind) => ({ kind, words })), ...(photo ? [{ kind: 'photo' as const, sha256: photoPlaceholder }] : [])];
-    sendUnlessUndone(desk, i.id, name, [...way.along, { kind: 'feedback', words: words || name, done: code.id, ...(evidence.length ? { evidence } : {}) }], photo, (item) => {
+    const input = { ...(words ? { words } : {}), ...evidenceOf(filled?.evidence?.filter((k) => k !== 'words') ?? [], words, true) };
+    const steps = way.along.map((s) => (s.step === filled?.id ? { ...s, ...input } : s));
+    const outcome = { words: filled ? name : words || name, done: code.id, ...evidenceOf(lackingEvidence(known), words, !filled) };
+    sendUnlessUndone(desk, i.id, name, [...steps, { kind: 'feedback', ...outcome }], photo, (item) => {
       draft.sent(item);
       close();
     });
   }
 
   $effect(() => {
-    const reached = outcomes.find((o) => o.code.id === waiting && !o.way.first);
-    if (reached && form && !lacksPhoto) untrack(() => choose(reached));
+    const reached = outcomes.find((o) => o.code.id === waiting && !o.way.first && !o.way.filled);
+    if (reached && form && !lacksPhoto(reached.way)) untrack(() => choose(reached));
   });
 </script>
 
@@ -57,17 +82,18 @@
     {:else}
       <form bind:this={form} onsubmit={(e) => e.preventDefault()}>
         <label>
-          {say(written.length ? 'patrol.word.words' : 'work.words.optional')}
-          <textarea rows="2" bind:value={draft.value.words} required={written.length > 0}></textarea><LengthLimit text={draft.value.words} most={1000} />
+          {say(written ? 'work.words.required' : 'work.words.optional')}
+          <textarea rows="2" bind:this={field} bind:value={draft.value.words} aria-required={written}></textarea><LengthLimit text={draft.value.words} most={1000} />
         </label>
-        {#if lacksPhoto}<p class="quiet">{say('work.photo')}</p>{/if}
+        {#if wordsAsked && !draft.value.words}<p class="notice" role="alert">{say('work.words.first')}</p>{/if}
+        {#if outcomes.some((o) => lacksPhoto(o.way))}<p class="quiet">{say('work.photo')}</p>{/if}
         <PhotoInput bind:photo />
         <fieldset>
           <legend>{say(outcomes.length ? 'work.outcome' : 'work.outcome.none')}</legend>
-          {#each outcomes as o (o.code.id)}
-            <button type="button" disabled={lacksPhoto && !o.way.first} onclick={() => choose(o)}>
+          {#each outcomes as o (`${o.code.id}/${o.way.result ?? ''}`)}
+            <button type="button" disabled={lacksPhoto(o.way)} onclick={() => choose(o)}>
               {o.code.name[chosen.language]}
-              <small>{alongWords(o.way, category)}</small>
+              <small>{hint(o.way)}</small>
             </button>
           {/each}
         </fieldset>

@@ -8,7 +8,7 @@
   import SentMark from '../../parts/SentMark.svelte';
   import SectorStep from '../../team/SectorStep.svelte';
   import { say } from '../../words/words.svelte';
-  import { heldFor, settles } from './closing.svelte';
+  import { heldFor, isFinished, settles } from './closing.svelte';
   import { mayMarkGround } from './MarkGround.svelte';
   import { maySayFound } from './SayFound.svelte';
   import Settling, { reportOf } from './Settling.svelte';
@@ -25,7 +25,10 @@
   const under = $derived(isComing(step));
   const last = $derived(task.searching ? undefined : sentSteps(desk, i).pop());
   const undoLeft = $derived((clock.now, last && under ? Math.max(0, Math.ceil((last.made + undoFor - Date.now()) / 1000)) : 0));
-  const reports = $derived(task.works && (Boolean(heldFor(desk, i.id)) || (under && settles(desk, i)) || (step === 'on_scene' && !i.claimed)));
+  const done = $derived(task.works && (Boolean(heldFor(desk, i.id)) || isFinished(desk, i)));
+  /** Where his outcome closes the matter, he reports his way only if somebody counts the time until he arrives. */
+  const reportsWay = $derived(!settles(desk, i) || (step !== 'on_scene' && Boolean(i.clocks?.some((c) => c.name === 'arrive'))));
+  const reports = $derived(task.works && (done || (under && settles(desk, i)) || (step === 'on_scene' && !i.claimed)));
   const calls = $derived(sentTo(desk, i.id, ['support_requested']).length);
 
   // The thanks for a clue last until the next step or call for support.
@@ -74,13 +77,16 @@
 {:else}{@render own(step === 'released' ? 'big' : 'act big')}{/if}
 
 {#if i.chase}<button type="button" class="left" onclick={() => (task.sheet = 'seen')}>{say(under ? 'phone.clue.seen' : 'phone.saw')}</button>
-{:else if reports}{@render own('')}
+{:else if reports}
+  {#if !done}
+    {#if reportsWay}{@render own('')}{:else}<button type="button" onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
+  {/if}
 {:else if task.works}
   {@const [sheet, name] = reportOf(task)}
   <button type="button" onclick={() => (task.sheet = sheet)}>{say(name)}</button>
 {:else if task.leads && may(i, 'announced')}{@render speak('')}
 {:else if under}<button type="button" onclick={() => (task.sheet = 'way')}>{say('sheet.way')}</button>{/if}
-{#if !step}<button type="button" onclick={() => (task.sheet = 'decline')}>{say('phone.cannot')}</button>
+{#if !step && !done}<button type="button" onclick={() => (task.sheet = 'decline')}>{say('phone.cannot')}</button>
 {:else if under && !task.paperwork}<SupportButton {desk} incident={i} />{/if}
 
 <style>

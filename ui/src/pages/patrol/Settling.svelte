@@ -2,8 +2,7 @@
   import { isDone } from '../../lib/incident/requiredsteps';
   import { clock } from '../../lib/time/clock.svelte';
   import { outgoing, withOutgoing } from '../../lib/talk/conversation.svelte';
-  import { isComplete, lackingEvidence, stepsFor, wayTo } from '../../lib/incident/outcomes';
-  import { isUnsent, sentTo } from '../../lib/duty/ownactions';
+  import { lackingEvidence, stepsFor, wayTo } from '../../lib/incident/outcomes';
   import { openReferrals } from '../../lib/incident/village';
   import { visitWords } from '../../words/conversation';
   import { alongWords } from '../../words/outcomes';
@@ -11,7 +10,7 @@
   import { roleName, roleWords } from '../../words/roles.svelte';
   import { chosen, say, type Key } from '../../words/words.svelte';
   import AskMediator, { mayAskMediator } from './AskMediator.svelte';
-  import { agreed, closesUponAnswer, hasConfirmed, heldFor, sendUnlessUndone, settles, withUnsent } from './closing.svelte';
+  import { agreed, closesUponAnswer, hasUnsentOutcome, heldFor, isFinished, reportedOutcome, sendUnlessUndone, settles, withUnsent } from './closing.svelte';
   import Closing from './Closing.svelte';
   import type { Sheet, Task } from './task.svelte';
 
@@ -36,8 +35,6 @@
   const visit = $derived(i.conversations?.map((c) => withOutgoing(c, outgoing(desk.outbox.items, c)).visit).find((at) => at && Date.parse(at) > clock.now));
   const referrals = $derived(i.offered ? [] : openReferrals(i));
   const closes = $derived(closesUponAnswer(desk, i));
-  const unsent = $derived(sentTo(desk, i.id, ['feedback']).filter((s) => isUnsent(s) && s.body.done).pop());
-  const said = $derived(i.offered || (closes && (unsent ?? hasConfirmed(desk, i.id))) ? i.claimed : undefined);
 
   const mediates = $derived(i.offered || (task.part.assigned && !i.claimed));
   /** The outcome of the big button: the department's, or the agreement of a quarrel. */
@@ -54,10 +51,10 @@
 {#if held}
   <p role="status"><span><strong>{say('work.held', { what: held.what })}</strong>{#if held.ends && visit}<br />{say('work.held.visit', { time: visitWords(visit, clock.now) })}{/if}</span></p>
   <button type="button" class="big figures" onclick={held.undo}>{say('patrol.undo', { n: left })}</button>
-{:else if said && isComplete(said, i, category)}
-  <Closing {desk} unsent={Boolean(unsent)} />
+{:else if isFinished(desk, incident)}
+  <Closing {desk} unsent={hasUnsentOutcome(desk, i)} />
 {:else}
-  {#if said}<p role="status">{say('work.incomplete')}</p>{/if}
+  {#if reportedOutcome(desk, incident)}<p role="status">{say('work.incomplete')}</p>{/if}
   {#if way?.barred}
     <p class="notice" role="note">{say('work.barred', { outcome, step: way.barred.name[chosen.language], roles: roleWords(way.barred.by ?? []) })}</p>
   {:else if closes}

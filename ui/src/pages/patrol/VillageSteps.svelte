@@ -6,7 +6,7 @@
   import SentMark from '../../parts/SentMark.svelte';
   import { askedWords } from '../../words/village';
   import { say } from '../../words/words.svelte';
-  import { heldFor, sendUnlessUndone } from './closing.svelte';
+  import { heldFor, isFinished, sendUnlessUndone } from './closing.svelte';
   import Settling from './Settling.svelte';
   import SupportButton from './SupportButton.svelte';
   import type { Task } from './task.svelte';
@@ -35,6 +35,8 @@
   {:else}<p class="quiet">{isAskedToMediate(i, desk.session.person) ? say('work.mediator.wanted') : i.coming ? say('village.taken') : askedWords(i, clock.now)}</p>{/if}
   <button type="button" class="act big" disabled={Boolean(taking)} onclick={() => void desk.do(i.id, { kind: 'accepted' })}>{say('village.take')}</button>
 {/if}
-{#if disputes}<button type="button" disabled={held} onclick={() => sendUnlessUndone(desk, i.id, say('work.unfixed'), [{ kind: 'returned', reason: 'unfixed' }])}>{say('work.unfixed')}</button>
-{:else if taken || (i.offered && !(i.coming || handed))}<button type="button" disabled={held || awaitsFrame} onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
+{#if !isFinished(desk, i)}
+  {#if disputes}<button type="button" disabled={held} onclick={() => sendUnlessUndone(desk, i.id, say('work.unfixed'), [{ kind: 'returned', reason: 'unfixed' }])}>{say('work.unfixed')}</button>
+  {:else if taken || (i.offered && !(i.coming || handed))}<button type="button" disabled={held || awaitsFrame} onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
+{/if}
 {#if taken && !task.paperwork}<SupportButton {desk} incident={i} />{/if}

@@ -100,7 +100,7 @@
     </label>
   {/if}
   <label>
-    {say('patrol.word.words')}
+    {say(needsWords ? 'work.words.required' : 'patrol.word.words')}
     <textarea rows="3" bind:value={v.words} required={needsWords}></textarea><LengthLimit text={v.words} most={1000} />
   </label>
   {#if lacksPhoto}<p class="quiet">{say('course.photo')}</p>{/if}

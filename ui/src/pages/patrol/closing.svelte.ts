@@ -2,9 +2,11 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { Action, Category, Shown } from '../../lib/api/api';
 import { formatAffairs } from '../../lib/talk/conversation.svelte';
 import { isClosed } from '../../lib/incident/closed';
+import { isComplete } from '../../lib/incident/outcomes';
+import { participationOf } from '../../lib/incident/participation';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import type { Item } from '../../lib/outbox/outbox.svelte';
-import { isAhead, sentTo } from '../../lib/duty/ownactions';
+import { isAhead, isUnsent, sentTo } from '../../lib/duty/ownactions';
 
 // What ends a matter cannot be taken back once a station has it, so the phone holds it for a moment before it sends it.
 
@@ -28,9 +30,11 @@ const keyOf = (desk: Desk, incident: string): string => `${desk.session.person?.
 
 export const heldFor = (desk: Desk, incident: string): Held | undefined => held.get(keyOf(desk, incident));
 
+const namesPhoto = (a: Action): boolean => (a.kind === 'stepped' || a.kind === 'feedback') && Boolean(a.evidence?.some((e) => e.kind === 'photo'));
+
 /**
  * Sends actions in their order after the time to undo them, also if the sheet was left. A page that is hidden sends at once,
- * because its timers may never run again. The photo goes with the last action, and `sent` is given its item.
+ * because its timers may never run again. The photo goes with the action that names it, and `sent` is given the last item.
  */
 export function sendUnlessUndone(desk: Desk, incident: string, what: string, actions: Action[], photo?: Blob, sent?: (item: Promise<Item>) => void): void {
   const key = keyOf(desk, incident);
@@ -49,7 +53,7 @@ export function sendUnlessUndone(desk: Desk, incident: string, what: string, act
     undo();
     const now = desk.county.incidents.get(incident);
     if (now && isClosed(now)) return;
-    const last = actions.map((a, k) => desk.do(incident, a, k === actions.length - 1 ? photo : undefined)).pop();
+    const last = actions.map((a) => desk.do(incident, a, namesPhoto(a) ? photo : undefined)).pop();
     if (!last) return;
     if (now?.mine?.closes) void last.then((item) => confirmed.set(key, item));
     sent?.(last);
@@ -61,7 +65,8 @@ export function withUnsent(desk: Desk, i: Shown): Shown {
   const ahead = (item: Item): boolean => item.state !== 'refused' && isAhead(desk, item);
   const steps = sentTo(desk, i.id, ['stepped']).filter(ahead).map(({ body, made }) => ({ step: body.step, result: body.result ?? '', at: new Date(made).toISOString() }));
   const feedback = sentTo(desk, i.id, ['feedback']).filter(ahead).pop()?.body;
-  const lacks = (i.lacks ?? []).filter((m) => !feedback?.evidence?.some((e) => m === `evidence: ${e.kind}`));
+  const evidence = sentTo(desk, i.id, ['stepped', 'feedback']).filter(ahead).flatMap(({ body }) => body.evidence ?? []);
+  const lacks = (i.lacks ?? []).filter((m) => !evidence.some((e) => m === `evidence: ${e.kind}`));
   return { ...i, steps: [...(i.steps ?? []), ...steps], lacks, ...(feedback?.done ? { claimed: feedback.done } : {}) };
 }
 
@@ -69,13 +74,32 @@ export function withUnsent(desk: Desk, i: Shown): Shown {
 export const closesUponAnswer = (desk: Desk, i: Shown): boolean => Boolean(i.mine?.closes) && desk.county.knows(formatAffairs);
 
 /** Whether the person has reported an outcome from this page since the departments answered. */
-export function hasConfirmed(desk: Desk, incident: string): boolean {
+function hasConfirmed(desk: Desk, incident: string): boolean {
   const item = confirmed.get(keyOf(desk, incident));
   return Boolean(item && item.state !== 'refused' && 'done' in item.body);
 }
 
+const formatGrids = 15;
+
+const closesAsAssignee = (desk: Desk, i: Shown): boolean => Boolean(i.assignee_closes) && participationOf(i, desk.session.person?.id).assigned && desk.county.knows(formatGrids);
+
 /** Whether a station closes the matter once this person has reported a complete outcome. */
-export const settles = (desk: Desk, i: Shown): boolean => Boolean(i.offered) || closesUponAnswer(desk, i);
+export const settles = (desk: Desk, i: Shown): boolean => Boolean(i.offered) || closesAsAssignee(desk, i) || closesUponAnswer(desk, i);
+
+/** Whether an outcome is still on this phone. */
+export const hasUnsentOutcome = (desk: Desk, i: Shown): boolean => sentTo(desk, i.id, ['feedback']).some((s) => isUnsent(s) && s.body.done);
+
+/** The reported outcome with which a station is to close the matter. What a department proposes is none yet. */
+export function reportedOutcome(desk: Desk, i: Shown): string | undefined {
+  const counts = closesUponAnswer(desk, i) ? hasUnsentOutcome(desk, i) || hasConfirmed(desk, i.id) : settles(desk, i);
+  return counts ? withUnsent(desk, i).claimed : undefined;
+}
+
+/** Whether that outcome has all that it requires, so that nothing is left for the person to do. */
+export function isFinished(desk: Desk, i: Shown): boolean {
+  const code = reportedOutcome(desk, i);
+  return Boolean(code && isComplete(code, withUnsent(desk, i), desk.county.category(i.category)));
+}
 
 /** The outcome of a quarrel that has one button of its own. */
 export const agreed = 'agreed';

@@ -84,6 +84,6 @@ export function standingOf(i: Shown, category: Category | undefined, who: Person
   }
   if (isAskedOf(i, who, now)) return { group: 'untaken', words: i.mediator_asked ? say('phone.mediate') : i.mine?.street ? say('streets.yours') : age };
   if (isCommitted(participationOf(i, who?.id)) && !isOver(i, who?.id)) return standingOfOwn(i, who, task, now);
-  if (i.offered) return { group: 'village', words: i.coming || i.claimed ? say('village.taken') : askedWords(i, now) };
+  if (i.offered) return { group: 'village', words: i.coming || i.claimed ? say('village.taken') : askedWords(i, now) || age };
   return { group: 'others', words: ownWords(i, who) || age };
 }

@@ -57,6 +57,7 @@ export const enRules: Record<keyof typeof zhRules, string> = {
   'rules.group.when.about': 'Give either a number of days or days of the week.',
   'rules.group.who': 'Who goes',
   'rules.group.who.about': 'Give one of the two, or neither to name nobody.',
+  'rules.goes': 'Who would go, by today’s register',
   'rules.ring': 'Ring {n}',
   'rules.ring.add': 'Add a ring',
   'rules.ring.remove': 'Remove ring {n}',

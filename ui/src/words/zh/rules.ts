@@ -56,6 +56,7 @@ export const zhRules = {
   'rules.group.when.about': '“每隔几天”和“每周哪几天”只用其中一种。',
   'rules.group.who': '谁去',
   'rules.group.who.about': '两种只用其中一种；都不选，就不指定人。',
+  'rules.goes': '按现在的名册，会由这些人去',
   'rules.ring': '第 {n} 圈',
   'rules.ring.add': '加一圈',
   'rules.ring.remove': '删除第 {n} 圈',
