@@ -279,7 +279,7 @@ func (n *Node) newWeb() {
 		Upgrades: n.rollout,
 		Planned:  n.county.Planned, Named: n.people.Named, CountyTitle: n.county.Title(),
 	}
-	stations := lists.Stations{County: n.county, Office: all.Office, Door: n.door}
+	stations := lists.Stations{County: n.county, Registry: n.people, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing = stations, n.pairing
 	cfg.StationHealth, cfg.ModemTests = n.health, n.notifier.ModemTests()
 	cfg.Covered = n.covered
@@ -304,7 +304,7 @@ func (n *Node) newWeb() {
 
 // newLists makes what imports each kind of list, and what exports people.
 func (n *Node) newLists(stations lists.Stations) (*lists.Importer, lists.People) {
-	staff := lists.People{County: n.county, Registry: n.people, Door: n.door, Now: n.peer.Now}
+	staff := lists.People{County: n.county, Registry: n.people, Office: stations.Office, Door: n.door, Now: n.peer.Now}
 	kinds := map[string]lists.Kind{
 		"people":   staff.Kind(),
 		"stations": stations.Kind(),

@@ -165,6 +165,9 @@ func TestTheOfficeAddsCorrectsAndRemovesVillages(t *testing.T) {
 				func(s api.StationInfo) bool { return s.Name == self.Name && *s.Place == *self.Point })
 		}
 		m.eventually(time.Minute, "the box and another post know its new name and place", moved)
+		if name := m.nodes[post].Territory().Area(xinzhuang).Name; name != "新屯村" {
+			t.Errorf("the territory calls it %s", name)
+		}
 		m.stop(xinzhuang)
 		m.start(xinzhuang)
 		m.eventually(time.Minute, "the box still knows them after a restart", moved)

@@ -52,7 +52,7 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 		return alerts.Mistakef("--lifeline 只能用于一个人，不能用于名单", "--lifeline is for one person, not for a list")
 	}
 	if c.From != "" {
-		return peopleImportCmd{c.sessionFlags, c.listFlags, c.grantFlags, c.passOverFlag, c.From, c.Home}.Run(ctx, to)
+		return peopleImportCmd{sessionFlags: c.sessionFlags, listFlags: c.listFlags, grantFlags: c.grantFlags, passOverFlag: c.passOverFlag, File: c.From, Home: c.Home}.Run(ctx, to)
 	}
 	if c.Home == "" || len(c.Role) == 0 {
 		return alerts.Mistakef("请用 --home 写明所属的村或站点，用 --role 写明角色", "a new person needs --home (the home station) and --role")

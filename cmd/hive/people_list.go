@@ -26,6 +26,7 @@ type peopleImportCmd struct {
 	passOverFlag `embed:""`
 	File         string `arg:"" type:"existingfile" help:"The list: a workbook (xlsx) or a CSV file."`
 	Home         string `help:"Home station or village for rows that do not name one." placeholder:"STATION"`
+	AddStreets   bool   `help:"Add the informants' streets that the territory does not have yet."`
 }
 
 func (peopleImportCmd) Help() string {
@@ -44,7 +45,7 @@ func (c peopleImportCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	job := listJob{kind: "people", rows: alerts.Text{Zh: "人", En: "people"}, path: c.File}
-	job.choices = api.ListChoices{PassOver: stationIDs(c.PassOver), ForAll: map[string]string{
+	job.choices = api.ListChoices{AddStreets: c.AddStreets, PassOver: stationIDs(c.PassOver), ForAll: map[string]string{
 		"station": c.Home, "roles": strings.Join(c.Role, ","), "area": c.Area, "from": c.Since, "until": c.Until, "skills": strings.Join(c.Skill, ","),
 	}}
 	job.planHere = func(file []byte, choices api.ListChoices) (api.ListPreview, func() error, error) {

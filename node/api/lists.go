@@ -39,6 +39,8 @@ type ListChoices struct {
 	SkipWrong bool               `json:"skip_wrong,omitempty" doc:"apply the list without its wrong rows"`
 	Accept    bool               `json:"accept,omitempty" doc:"the clerk accepts the losses of the preview"`
 	PassOver  []alerts.StationID `json:"pass_over,omitempty" doc:"stations with an older version that are gone for good and are not waited for"`
+
+	AddStreets bool `json:"add_streets,omitempty" doc:"add the preview's new_streets to the territory"`
 }
 
 // ListWord says what a value of a list stands for.
@@ -61,6 +63,8 @@ type ListPreview struct {
 	Missing  []string                  `json:"missing,omitempty" doc:"required columns that no header stands for"`
 	Meanings []ListQuestion            `json:"meanings" doc:"values whose meaning was chosen, remembered or assumed; each can be changed"`
 	Options  map[string][]alerts.Coded `json:"options" doc:"by column: everything that a value can stand for"`
+
+	NewStreets []string `json:"new_streets,omitempty" doc:"streets of informants that the territory lacks, each after the name of its grid; add_streets adds them"`
 }
 
 // ListHeader is a header of the file.

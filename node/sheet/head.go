@@ -35,6 +35,7 @@ func (n *naming) named(cells []string) int {
 type head struct {
 	first, last int // indexes of its rows
 	headings    []heading
+	job         string // see byPerson
 }
 
 // maxHeadRows is how many rows a head can have.
@@ -167,7 +168,7 @@ func (n *naming) headings(rows []rawRow) []heading {
 			out[k].rank += maxColumns
 		}
 	}
-	return out
+	return n.sideBySide(out)
 }
 
 // index returns where the preferred heading of a column is, or -1.

@@ -61,6 +61,9 @@ type heading struct {
 	column Column // zero: ignored
 	rank   int    // of two headings for one column, the lower rank is preferred
 	chosen bool   // by the user
+
+	person int    // of several in a row, counted from 1; 0: it is about the whole row
+	job    string // of that person, in the heading of the name
 }
 
 // ofOthers marks the name or number of somebody other than the person of the row.

@@ -2,6 +2,8 @@ package sheet
 
 import (
 	"bytes"
+	"cmp"
+	"context"
 	"encoding/xml"
 	"errors"
 	"io"
@@ -21,6 +23,8 @@ import (
 type layout struct {
 	rows   []rowLayout // those with a value
 	merged []cellRange
+
+	hiddenColumns hiddenColumns
 }
 
 // cellRange has lines counted from 1, and columns from 0.
@@ -49,7 +53,7 @@ type scanner struct {
 	inValue         bool
 }
 
-func (w *workbook) scan(part []byte) (layout, error) {
+func (w *workbook) scan(ctx context.Context, part []byte) (layout, error) {
 	s, depth := scanner{workbook: w}, 0
 	d := xml.NewDecoder(bytes.NewReader(part))
 	for {
@@ -68,7 +72,7 @@ func (w *workbook) scan(part []byte) (layout, error) {
 			s.valued = s.valued || s.inValue
 		case xml.EndElement:
 			depth--
-			err = s.end(t.Name.Local)
+			err = cmp.Or(s.end(t.Name.Local), ctx.Err())
 		}
 		if err != nil {
 			return layout{}, err
@@ -85,11 +89,22 @@ func attribute(t xml.StartElement, name string) string {
 	return ""
 }
 
+func isHidden(t xml.StartElement) bool {
+	hidden := attribute(t, "hidden")
+	return hidden == "1" || hidden == "true"
+}
+
 func (s *scanner) start(t xml.StartElement) error {
 	switch t.Name.Local {
+	case "col":
+		if isHidden(t) || attribute(t, "width") == "0" {
+			first, last := max(atoi(attribute(t, "min")), 1), min(atoi(attribute(t, "max")), maxColumns)
+			for k := first; k <= last; k++ {
+				s.hiddenColumns[k-1] = true
+			}
+		}
 	case "row":
-		hidden := attribute(t, "hidden")
-		s.row = rowLayout{line: max(atoi(attribute(t, "r")), s.row.line+1), hidden: hidden == "1" || hidden == "true"}
+		s.row = rowLayout{line: max(atoi(attribute(t, "r")), s.row.line+1), hidden: isHidden(t)}
 		s.cell.index = -1
 	case "c":
 		kind := attribute(t, "t")

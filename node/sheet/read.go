@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -46,6 +47,7 @@ type Row struct {
 	Cells  map[string]string
 	Sheet  string   // empty in a CSV
 	Filled []string // Column.Names of the cells that were empty and took the value above
+	Job    string   // where a line has several people, each is a Row, and this is the job title above the name
 
 	Titles   []string // what stands above the headers of its sheet
 	Sections []string // the headings that it stands under, the nearest last: 一、韩村镇 and （二）辛屯村
@@ -62,9 +64,13 @@ const (
 // size counts what a file holds against the limits.
 type size struct{ rows, cells int }
 
+func errTooManyRows() error {
+	return alerts.Mistakef("表格超过 %d 行。请分成几个文件", "the list has more than %d rows; split it into several files", maxRows)
+}
+
 func (s *size) addRow(cells int) error {
 	if s.rows++; s.rows > maxRows {
-		return alerts.Mistakef("表格超过 %d 行。请分成几个文件", "the list has more than %d rows; split it into several files", maxRows)
+		return errTooManyRows()
 	}
 	return s.addCells(cells)
 }
@@ -83,6 +89,8 @@ type grid struct {
 	hidden bool
 	rows   []rawRow // without the empty ones
 	head   head
+
+	hiddenColumns hiddenColumns
 
 	titles, sections []string // as in Row; sections are those of the row that was read last
 }
@@ -112,14 +120,14 @@ func blank(cells []string) bool {
 
 // Read is ReadMapped with the accepted headers alone; a missing required column is an error.
 func Read(b []byte, columns []Column) (*List, error) {
-	names := newNaming(columns, nil)
-	grids, best, err := open(b, names)
+	ctx, names := context.Background(), newNaming(columns, nil)
+	grids, best, err := open(ctx, b, names)
 	if err != nil {
 		return nil, err
 	}
 	switch missing := best.head.missing(columns); {
 	case len(missing) == 0:
-		return collect(grids, best, names)
+		return collect(ctx, grids, best, names)
 	case best.head.known() == 0:
 		return nil, alerts.Mistakef("找不到表头。名单上方应有一行写着：%s", "no row names the columns; above the people there must be one with %s", enumerate(missing))
 	default:
@@ -133,8 +141,13 @@ func Read(b []byte, columns []Column) (*List, error) {
 // mapped gives the Column.Name for a header, compared by HeaderKey, or "" to ignore it; it overrides Column.Headers. A missing
 // required column is no error, so that the user can map it; a list without any headers is one. Errors are in both languages.
 func ReadMapped(b []byte, columns []Column, mapped map[string]string) (*List, error) {
+	return ReadMappedContext(context.Background(), b, columns, mapped)
+}
+
+// ReadMappedContext is ReadMapped, and stops with the error of ctx when that ends.
+func ReadMappedContext(ctx context.Context, b []byte, columns []Column, mapped map[string]string) (*List, error) {
 	names := newNaming(columns, mapped)
-	grids, best, err := open(b, names)
+	grids, best, err := open(ctx, b, names)
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +158,7 @@ func ReadMapped(b []byte, columns []Column, mapped map[string]string) (*List, er
 		return nil, alerts.Mistakef("找不到表头：%s像是名单内容。请在名单上方加一行，写明每一列是什么，如：%s",
 			"no row names the columns: %s looks like an entry; add a row above the list with headers such as %s", best.lines(best.rows[best.head.first].line), enumerate(exampleHeaders(columns)))
 	}
-	return collect(grids, best, names)
+	return collect(ctx, grids, best, names)
 }
 
 // exampleHeaders returns the preferred headers of the first columns.
@@ -157,9 +170,9 @@ func exampleHeaders(columns []Column) (out []string) {
 }
 
 // open returns the grids of a file with their heads, and the one that looks most like the list.
-func open(b []byte, names *naming) (grids []*grid, best *grid, err error) {
+func open(ctx context.Context, b []byte, names *naming) (grids []*grid, best *grid, err error) {
 	if bytes.HasPrefix(b, []byte("PK\x03\x04")) && textfile.Signature(b) == textfile.Workbook {
-		grids, err = readWorkbook(b)
+		grids, err = readWorkbook(ctx, b)
 	} else {
 		grids = make([]*grid, 1)
 		grids[0], err = readCSV(b, names)
@@ -185,7 +198,7 @@ func open(b []byte, names *naming) (grids []*grid, best *grid, err error) {
 }
 
 // collect reads the grids that are lists, and names the others.
-func collect(grids []*grid, best *grid, names *naming) (*List, error) {
+func collect(ctx context.Context, grids []*grid, best *grid, names *naming) (*List, error) {
 	c := &collector{naming: names, headers: map[string]int{}, ignored: map[string]bool{}}
 	complete := len(best.head.missing(names.columns)) == 0
 	var errs []error
@@ -201,7 +214,7 @@ func collect(grids []*grid, best *grid, names *naming) (*List, error) {
 			c.skip("工作表“%s”缺少“%s”一列，未读取", "sheet %q lacks the column %s and was not read", shown(g.name), enumerate(missing))
 			c.addHeaders(g.head, g.rows[g.head.last+1:])
 		default:
-			errs = append(errs, c.addGrid(g))
+			errs = append(errs, c.addGrid(ctx, g))
 		}
 	}
 	if err := errors.Join(errs...); err != nil {

@@ -61,10 +61,31 @@ func isRemark(row rawRow, key int) bool {
 	return same > 2 || sentence.MatchString(first) // merged across the table, or alone in its row
 }
 
+// The marks of a template's example: a cell of its own, or one before or after the name.
+const exampleWord = `(?:(?:填写|填表)?[示样范举]例|例[如子]?)\d?`
+
+var (
+	exampleCell = regexp.MustCompile(`^\(?` + exampleWord + `[):]?$|^(?:[此本]行[为是])?示例(?:行|数据)?(?:$|[,(])`)
+	exampleName = regexp.MustCompile(`^` + exampleWord + `:|\(` + exampleWord + `\)`)
+)
+
+// isExample reports whether a row only shows how to fill in the list.
+func isExample(row rawRow, key int) bool {
+	for k, cell := range row.cells {
+		if key < 0 || !strings.Contains(cell, "例") {
+			continue
+		}
+		if text := squeeze(cell); exampleCell.MatchString(text) || k <= key && exampleName.MatchString(text) {
+			return true
+		}
+	}
+	return false
+}
+
 // leftOut are the rows of a grid that the notes name.
 type leftOut struct {
-	remarks                                     []rawRow
-	above, hidden, struck, partlyStruck, failed []int
+	remarks                                               []rawRow
+	above, examples, hidden, struck, partlyStruck, failed []int
 }
 
 func (l *leftOut) report(c *collector, g *grid) {
@@ -85,12 +106,14 @@ func (l *leftOut) report(c *collector, g *grid) {
 		{l.above, "%s在表头上方，未读取。如果也是名单内容，请移到表头下方", "%s: above the headers, and not read; if these are entries, move them below"},
 		{l.failed, "%s有公式出错或没有算出结果。请用 Excel 或 WPS 打开，改正后重新保存", "%s: a formula has an error or no result; open the file in Excel or WPS, correct it and save it again"},
 		{more, "%s也不是名单内容，已跳过", "%s: not entries either, and skipped"},
+		{l.examples, "%s是填表示例，已跳过", "%s: an example, and skipped"},
 		{l.hidden, "%s被隐藏或筛选掉了，已跳过。如需导入，请取消隐藏和筛选", "%s: hidden or filtered out, and skipped; show them to have them read"},
 		{l.struck, "%s划了删除线，已跳过", "%s: struck through, and skipped"},
 		{l.partlyStruck, "%s有单元格划了删除线，仍照原样读取。不要的内容请删掉", "%s: a cell is struck through, and was read all the same; delete what no longer applies"},
 	} {
 		if len(n.lines) > 0 {
-			c.note(n.zh, n.en, g.lines(n.lines...))
+			slices.Sort(n.lines)
+			c.note(n.zh, n.en, g.lines(slices.Compact(n.lines)...)) // a row may have several people
 		}
 	}
 }

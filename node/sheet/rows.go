@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"regexp"
 	"slices"
@@ -51,7 +52,7 @@ func (g *grid) lines(lines ...int) alerts.Text {
 }
 
 // addGrid adds the table under the grid's head, and any further ones that have other heads.
-func (c *collector) addGrid(g *grid) error {
+func (c *collector) addGrid(ctx context.Context, g *grid) error {
 	furniture := map[string]bool{} // titles and heads, which are repeated on each printed page
 	var left leftOut
 	for _, row := range g.rows[:g.head.first] {
@@ -66,8 +67,8 @@ func (c *collector) addGrid(g *grid) error {
 		for _, row := range g.rows[h.first : h.last+1] {
 			furniture[row.text()] = true
 		}
-		body, next := c.body(g, h, furniture, &left)
-		if err := c.addTable(g, h, body, &left); err != nil {
+		body, next := c.body(ctx, g, h, furniture, &left)
+		if err := c.addTable(ctx, g, h, body, &left); err != nil {
 			return err
 		}
 		if next < 0 {
@@ -87,13 +88,15 @@ func (c *collector) addGrid(g *grid) error {
 func (r rawRow) text() string { return strings.TrimRight(strings.Join(r.cells, "\t"), "\t") }
 
 // body returns the rows under a head without titles and totals, and the index of the next head, or -1.
-func (c *collector) body(g *grid, h head, furniture map[string]bool, left *leftOut) (body []rawRow, next int) {
+func (c *collector) body(ctx context.Context, g *grid, h head, furniture map[string]bool, left *leftOut) (body []rawRow, next int) {
 	key, titled := h.index(c.key), false
-	for k := h.last + 1; k < len(g.rows); k++ {
+	for k := h.last + 1; k < len(g.rows) && ctx.Err() == nil; k++ {
 		switch row := g.rows[k]; {
 		case furniture[row.text()]:
 		case key >= 0 && c.beginsTable(row, h.headings[key].text, h):
 			return body, k
+		case isExample(row, key):
+			left.examples = append(left.examples, row.line)
 		case c.isTitle(row, key) || c.mayBeTitle(row, h, key):
 			left.remarks, titled = append(left.remarks, row), true
 			g.beginSection(row.only())
@@ -117,12 +120,27 @@ func (n *naming) beginsTable(row rawRow, keyHeader string, h head) bool {
 }
 
 // addTable assigns the rows under a head to their columns.
-func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) error {
+func (c *collector) addTable(ctx context.Context, g *grid, h head, body []rawRow, left *leftOut) error {
 	ignoreRowNumbers(h, body)
-	if err := c.check(g, h, body); err != nil {
-		return err
-	}
+	c.preferVisible(g, h, body)
 	c.addHeaders(h, body)
+	first := len(c.Rows)
+	for _, own := range h.byPerson() {
+		if err := cmp.Or(ctx.Err(), c.check(g, own, body)); err != nil {
+			return err
+		}
+		c.addRows(g, own, body, left)
+		if len(c.Rows) > maxRows {
+			return errTooManyRows()
+		}
+	}
+	slices.SortStableFunc(c.Rows[first:], func(a, b Row) int { return a.Line - b.Line })
+	c.noteUnheaded(g, h, body)
+	return nil
+}
+
+// addRows adds the entries under a head that has one in each row.
+func (c *collector) addRows(g *grid, h head, body []rawRow, left *leftOut) {
 	sources := map[string][]int{}
 	for _, column := range c.columns {
 		if all := h.indexes(column.Name); len(all) > 0 {
@@ -130,7 +148,6 @@ func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) erro
 			c.noteTwice(h, all, body)
 		}
 	}
-	c.noteUnheaded(g, h, body)
 	key, above := h.index(c.key), map[string]string{}
 	var previous map[string]string
 	for _, row := range body {
@@ -144,6 +161,7 @@ func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) erro
 			r.fillDown(c.columns, above)
 		}
 		switch {
+		case h.vacant(row):
 		case !content && key >= 0:
 			if slices.ContainsFunc(row.cells, func(cell string) bool { return !Empty(cell) && !rowNumber.MatchString(cell) }) {
 				left.remarks = append(left.remarks, row)
@@ -157,13 +175,12 @@ func (c *collector) addTable(g *grid, h head, body []rawRow, left *leftOut) erro
 			c.Rows = append(c.Rows, r)
 		}
 	}
-	return nil
 }
 
 // assign returns a row's cells by column; 同上 is the cell of the previous row. content reports whether the row has more than
 // what merged cells and row numbers put into an unused one.
 func (c *collector) assign(row rawRow, h head, sources map[string][]int, previous map[string]string) (r Row, content bool) {
-	r = Row{Line: row.line, Cells: make(map[string]string, len(sources))}
+	r = Row{Line: row.line, Job: h.job, Cells: make(map[string]string, len(sources))}
 	for name, all := range sources {
 		cell := pick(row, all)
 		if previous != nil && isDitto(cell) {

@@ -182,9 +182,9 @@ func TestListsSideBySideAreRefused(t *testing.T) {
 // With a row for each village, the grid worker who had no number was given the grid leader's.
 func TestNobodyGetsTheNumberOfAnotherPersonInTheRow(t *testing.T) {
 	for _, text := range []string{
-		"村,村支书,电话,治保主任,电话\n辛屯村,赵春梅,138 0013 8101,钱大海,138 0013 8102",
+		"村,电话,村支书,电话,治保主任\n辛屯村,138 0013 8101,赵春梅,138 0013 8102,钱大海",
 		"姓名,联系电话,紧急联系人,联系电话\n赵春梅,,钱大海,138 0013 8102",
-		"村,网格长,,网格员,\n,姓名,电话,姓名,电话\n辛屯村,赵春梅,,钱大海,138 0013 8102",
+		"网格长,电话,网格员,电话,家属,电话\n赵春梅,,钱大海,,孙立军,138 0013 8102",
 		"姓名,电话,名字,手机\n赵春梅,0316-6221234,钱大海,138 0013 8102",
 	} {
 		refuses(t, []byte(text), "一人一行")
@@ -196,5 +196,21 @@ func TestNobodyGetsTheNumberOfAnotherPersonInTheRow(t *testing.T) {
 		"姓名,电话,紧急联系人,电话\n赵春梅,138 0013 8101,,",
 	} {
 		reads(t, []byte(text), []string{"赵春梅|138 0013 8101"})
+	}
+}
+
+func TestPeopleSideBySideHaveTheirOwnNumbersAndJobs(t *testing.T) {
+	for _, text := range []string{
+		"村,网格长,电话,网格员,电话\n辛屯村,赵春梅,,钱大海,138 0013 8102\n张永村,,,/,",
+		"村,网格长,,网格员,\n,姓名,电话,姓名,电话\n辛屯村,赵春梅,,钱大海,138 0013 8102",
+		"网格长,网格员1,网格长电话,网格员1电话,村\n赵春梅,钱大海,,138 0013 8102,辛屯村",
+		"村,网格长姓名,是否党员,手机,网格员姓名,是否党员,手机\n辛屯村,赵春梅,是,,钱大海,否,138 0013 8102",
+	} {
+		for _, file := range [][]byte{[]byte(text), newBook(t).sheet("名单", text).bytes()} {
+			l := reads(t, file, []string{"赵春梅|辛屯村", "钱大海|138 0013 8102|辛屯村"})
+			if len(l.Rows) != 2 || l.Rows[0].Job != "网格长" || l.Rows[1].Job != "网格员" {
+				t.Errorf("%q: %+v", text, l.Rows)
+			}
+		}
 	}
 }

@@ -3,6 +3,7 @@ package sheet
 import (
 	"archive/zip"
 	"bytes"
+	"context"
 	"encoding/xml"
 	"path"
 	"slices"
@@ -37,7 +38,7 @@ type workbook struct {
 }
 
 // readWorkbook returns the worksheets of an xlsx file. Nothing is written to disk, and no formula is run.
-func readWorkbook(b []byte) (grids []*grid, err error) {
+func readWorkbook(ctx context.Context, b []byte) (grids []*grid, err error) {
 	defer func() {
 		if recover() != nil { // the library indexes by numbers that it takes from the file
 			grids, err = nil, errDamaged()
@@ -63,7 +64,12 @@ func readWorkbook(b []byte) (grids []*grid, err error) {
 		g := &grid{name: clean(s.Name), hidden: s.State != "" && s.State != "visible"}
 		if part := parts[s.ID]; !g.hidden && !strings.Contains(part, "chartsheets/") {
 			delete(parts, s.ID)
-			if g.rows, err = w.readSheet(s.Name, w.part(part)); err != nil {
+			l, err := w.scan(ctx, w.part(part))
+			if err != nil {
+				return nil, err
+			}
+			g.hiddenColumns = l.hiddenColumns
+			if g.rows, err = w.readSheet(ctx, s.Name, l); err != nil {
 				return nil, err
 			}
 			file.Pkg.Delete(part) // no part is read twice
@@ -72,6 +78,9 @@ func readWorkbook(b []byte) (grids []*grid, err error) {
 	}
 	return grids, nil
 }
+
+// otherFormats are the other spreadsheets that are zip files, by their main part.
+var otherFormats = map[string]string{"content.xml": ".ods", "xl/workbook.bin": ".xlsb"}
 
 // checkArchive refuses a workbook that would take too much memory, before the library sees it. archive/zip never unpacks more
 // than a part declares.
@@ -82,6 +91,9 @@ func checkArchive(b []byte) error {
 	}
 	var unpacked uint64
 	for _, f := range z.File {
+		if format := otherFormats[f.Name]; format != "" {
+			return alerts.Mistakef("这是 %s 格式的表格，不能直接读取。%s", "this is a workbook in the format %s, which cannot be read; %s", format, saveAsXLSX)
+		}
 		if unpacked += min(f.UncompressedSize64, maxUnpacked+1); unpacked > maxUnpacked {
 			return errTooLarge()
 		}
@@ -139,11 +151,7 @@ func (w *workbook) sheetParts() map[string]string {
 }
 
 // readSheet returns the rows of a worksheet that are not empty.
-func (w *workbook) readSheet(name string, part []byte) ([]rawRow, error) {
-	l, err := w.scan(part)
-	if err != nil {
-		return nil, err
-	}
+func (w *workbook) readSheet(ctx context.Context, name string, l layout) ([]rawRow, error) {
 	stream, err := w.file.Rows(name)
 	if err != nil {
 		return nil, errDamaged()
@@ -153,6 +161,9 @@ func (w *workbook) readSheet(name string, part []byte) ([]rawRow, error) {
 	for line := 1; len(l.rows) > 0 && stream.Next(); line++ {
 		if line != l.rows[0].line {
 			continue
+		}
+		if err := ctx.Err(); err != nil {
+			return nil, err
 		}
 		cells, err := stream.Columns()
 		if err != nil {

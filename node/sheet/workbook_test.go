@@ -125,6 +125,12 @@ func TestHiddenAndStruckRowsAreNamed(t *testing.T) {
 		"工作表“名单”第 3 行被隐藏", "工作表“名单”第 4 行划了删除线", "工作表“名单”第 5 行有单元格划了删除线")
 }
 
+func TestAVisibleColumnCountsBeforeAHiddenOne(t *testing.T) {
+	b := newBook(t).sheet("名单", "姓名,电话,职务,联系电话\n赵春梅,13800138301,网格员,13800138401\n钱大海,13800138302")
+	reads(t, b.must(b.file.SetColVisible("名单", "B:C", false)).bytes(), []string{"赵春梅|13800138401|网格员", "钱大海"},
+		"工作表“名单”的 B 列“电话”是隐藏的，未读取", "工作表“名单”的 C 列“职务”是隐藏的，仍然读取")
+}
+
 func TestNumbersAndDatesOfAWorkbook(t *testing.T) {
 	custom := func(code string) excelize.Style { return excelize.Style{CustomNumFmt: &code} }
 	for _, c := range []struct {
@@ -189,6 +195,8 @@ func TestOtherFormatsAreNamedWithTheWayToConvertThem(t *testing.T) {
 	refuses(t, list().bytes(excelize.Options{Password: "123456"}), "去掉密码")
 	refuses(t, []byte("<html><body><table><tr><td>姓名</td></tr></table></body></html>"), "其实是网页")
 	refuses(t, []byte("%PDF-1.7\n"), "名单应为 Excel 工作簿")
+	refuses(t, withPart(t, whole, "content.xml", ""), "这是 .ods 格式")
+	refuses(t, withPart(t, whole, "xl/workbook.bin", ""), "这是 .xlsb 格式")
 	refuses(t, whole[:len(whole)/2], "没有传完")
 	refuses(t, withRows(t, `<row r="2">`+inline("赵春梅"), ""), "已损坏")
 	refuses(t, newBook(t).bytes(), "文件里没有内容")

@@ -188,6 +188,8 @@ func listProblem(err error) error {
 	switch {
 	case errors.As(err, &p):
 		return p
+	case errors.Is(err, context.Canceled): // the client has left, which is no failure of the station
+		return uploadFailed(err)
 	case errors.Is(err, api.ErrNoSuchList):
 		return api.ProblemOf(http.StatusNotFound, "unknown_list", err).At("path.kind")
 	case errors.Is(err, api.ErrListChanged):

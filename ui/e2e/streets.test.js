@@ -24,10 +24,30 @@ inSmallCounty((seats) => {
     await streets();
     await admin.getByLabel(/^添加街巷/).fill('东街、西街\n东街');
     await admin.getByText('这个村已经有“东街”了').waitFor();
-    await admin.getByLabel(/^添加街巷/).fill('东街、西街\n后街');
+    await admin.getByLabel(/^添加街巷/).fill('东街、西街');
     await admin.getByRole('button', { name: '保存街巷' }).click();
+    await admin.getByLabel('第 2 条街的名字').waitFor();
+
+    await tab('导入名单');
+    const list = '姓名,村,职务,街巷,范围,状态\n蒋文秀,辛屯,信息员,后街,,借调\n沈国栋,辛屯,辅警,,辛屯村,正常\n';
+    await admin.getByLabel('选择名单文件').setInputFiles({ name: '名单.csv', mimeType: 'text/csv', buffer: Buffer.from(list) });
+    await admin.getByLabel(/^借调/).selectOption({ label: '在岗' });
+    await admin.getByLabel('同时添加名单里的 1 条新街巷').check();
+    await admin.getByText('在辛屯村添加街巷“后街”').waitFor();
+    await shot(admin, 'streets-list');
+    await admin.getByRole('button', { name: '确认导入' }).click();
+    await admin.getByText('导入完成：新增 2 条').waitFor();
+    await streets();
     await admin.getByLabel('第 3 条街的名字').waitFor();
+    await admin.getByRole('main').getByText('蒋文秀').waitFor();
+
     await tab('人员');
+    await admin.getByRole('button', { name: /^沈国栋/ }).click();
+    await admin.getByLabel('再加一个村').selectOption({ label: '张永村' });
+    await shot(admin, 'streets-villages');
+    const [saved] = await Promise.all([admin.waitForResponse((r) => /\/people\/[^/]+$/.test(r.url()) && r.request().method() === 'POST'), admin.getByRole('button', { name: '保存修改' }).click()]);
+    assert.deepEqual(saved.request().postDataJSON().grants, ['xinzhuang', 'zhangyong'].map((area) => ({ role: 'auxiliary_police', area })));
+    await admin.getByText('已生效').waitFor();
     await admin.getByRole('button', { name: /^何春生/ }).click();
     await admin.getByLabel('范围').selectOption({ label: '辛屯村东街' });
     await admin.getByRole('button', { name: '保存修改' }).click();

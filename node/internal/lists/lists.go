@@ -36,8 +36,8 @@ type Column struct {
 // Kind is a kind of list.
 type Kind struct {
 	Columns []Column
-	// Plan says what the rows would do, and changes nothing. Its errors are alerts.Mistakes about the list as a whole.
-	Plan func(*Input) (*Plan, error)
+	// Plan says what the rows would do, and changes nothing. Its errors are alerts.Mistakes about the list as a whole, or the context's.
+	Plan func(context.Context, *Input) (*Plan, error)
 }
 
 // Input is a list that was read. It has all required columns, and no identity number.
@@ -52,6 +52,8 @@ type Input struct {
 type Plan struct {
 	Rows  []api.ListRow // in the order of the file
 	Notes []alerts.Text
+	// NewStreets are as in api.ListPreview.
+	NewStreets []string
 	// Fingerprint differs whenever Apply would do something else, or would do it to something that has changed.
 	Fingerprint []byte
 	// Apply makes the changes of the added and changed rows, and calls done after each part of them. It is not called if there
@@ -98,7 +100,7 @@ func New(cfg Config) *Importer {
 	return &Importer{peer: cfg.Peer, county: cfg.County, door: cfg.Door, kinds: cfg.Kinds, planning: make(chan struct{}, 1)}
 }
 
-// CheckList returns what a list would change. Errors are alerts.Mistakes.
+// CheckList returns what a list would change. It stops when ctx ends; other errors are alerts.Mistakes.
 func (im *Importer) CheckList(ctx context.Context, by alerts.Subject, kind string, file []byte, choices api.ListChoices) (*api.ListPreview, error) {
 	c, err := im.check(ctx, by, kind, file, choices)
 	if err != nil {
@@ -168,10 +170,10 @@ func (im *Importer) check(ctx context.Context, by alerts.Subject, name string, f
 		return nil, ctx.Err()
 	}
 	all, _ := im.remembered()
-	return kind.check(&im.reader, by, file, choices, all[name])
+	return kind.check(ctx, &im.reader, by, file, choices, all[name])
 }
 
-func (k Kind) check(r *reader, by alerts.Subject, file []byte, choices api.ListChoices, known glossary) (_ *checked, err error) {
+func (k Kind) check(ctx context.Context, r *reader, by alerts.Subject, file []byte, choices api.ListChoices, known glossary) (_ *checked, err error) {
 	c := &checked{plan: &Plan{}, words: newWords(choices.Words, known.Words)}
 	if c.columns, err = k.chosenColumns(choices.Columns); err != nil {
 		return nil, err
@@ -180,7 +182,7 @@ func (k Kind) check(r *reader, by alerts.Subject, file []byte, choices api.ListC
 	maps.Copy(mapped, known.Columns)
 	maps.DeleteFunc(mapped, func(_, column string) bool { return k.column(column) == nil && column != "" }) // of a newer program
 	maps.Copy(mapped, c.columns)
-	list, err := r.read(k, file, choices.ForAll, mapped)
+	list, err := r.read(ctx, k, file, choices.ForAll, mapped)
 	if err != nil {
 		return nil, err
 	}
@@ -188,7 +190,7 @@ func (k Kind) check(r *reader, by alerts.Subject, file []byte, choices api.ListC
 	if len(c.preview.Missing) > 0 {
 		return c, nil
 	}
-	if c.plan, err = k.Plan(&Input{By: by, Rows: list.Rows, Choices: choices, Words: c.words}); err != nil {
+	if c.plan, err = k.Plan(ctx, &Input{By: by, Rows: list.Rows, Choices: choices, Words: c.words}); err != nil {
 		return nil, err
 	}
 	p := c.preview
@@ -197,6 +199,7 @@ func (k Kind) check(r *reader, by alerts.Subject, file []byte, choices api.ListC
 		return nil, alerts.Mistakef("名单是空的：表头下面没有内容。", "the list is empty")
 	}
 	c.words.describe(p)
+	p.NewStreets = c.plan.NewStreets
 	p.Counts = sortAndCount(p.Rows)
 	if p.Counts.Wrong == 0 || choices.SkipWrong {
 		sum := sha256.Sum256(c.plan.Fingerprint)

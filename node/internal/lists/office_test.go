@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -44,7 +45,7 @@ func inOffice(t *testing.T, f func(o *office)) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &peer{Cluster: roomtest.New(t, roomtest.Post)}
 		o := &office{Rooms: lower.Open(t, c.Cluster, c), t: t, cluster: c, clerk: c.Subject("admin-yu")}
-		o.staff = People{County: o.County, Registry: o.People, Door: o.Door, Now: time.Now}
+		o.staff = People{County: o.County, Registry: o.People, Office: o, Door: o.Door, Now: time.Now}
 		o.Importer = New(Config{Peer: c, County: o.County, Door: o.Door, Kinds: map[string]Kind{"people": o.staff.Kind()}})
 		pending := make(chan struct{}, 1)
 		c.OnPending = func(alerts.Event) {
@@ -67,6 +68,20 @@ func inOffice(t *testing.T, f func(o *office)) {
 		}()
 		f(o)
 	})
+}
+
+// ConfigLosses checks a document as package admin does, which this room may not import.
+func (o *office) ConfigLosses(_ alerts.Subject, which alerts.Kind, text []byte) (api.ConfigLosses, error) {
+	_, err := o.County.Propose(which, text, nil)
+	return api.ConfigLosses{}, err
+}
+
+func (o *office) SetConfig(ctx context.Context, by alerts.Subject, id string, which alerts.Kind, text []byte) (api.Submitted, error) {
+	next, err := o.County.Propose(which, text, nil)
+	if err != nil {
+		return api.Submitted{}, err
+	}
+	return o.Door.PutConfig(ctx, by, id, which, next.Version, next.Text)
 }
 
 func forAll(column, value string) api.ListChoices {

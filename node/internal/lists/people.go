@@ -58,7 +58,7 @@ func peopleColumns() []Column {
 		column(colStanding, "身份", "standing", "身份 人员类别"),
 		column(colGrid, "所属网格", "grid", "所属网格 网格 网格名称 所在网格 负责网格"),
 		column(colStreet, "街巷", "street", "街巷 所属街巷 所在街巷 负责街巷 街巷名称 胡同"),
-		column(colArea, "范围", "area", "范围 负责区域 区域"),
+		column(colArea, "范围", "area", "范围 负责区域 区域 负责范围 负责村 负责村庄 负责村街 包村 所包村 分包村 联系村"),
 		column(colSince, "开始日期", "first day", "开始 开始日期 since"),
 		column(colUntil, "截止日期", "last day", "截止 截止日期 有效期至 到期"),
 		column(colSkills, "技能", "skills", "技能 特长 skill"),
@@ -68,6 +68,7 @@ func peopleColumns() []Column {
 			"离职日期 离职时间 离任日期 离任时间 离岗日期 离岗时间 退出日期 退出时间 辞职日期 辞职时间 调离日期 调离时间 解聘日期 解聘时间 是否离职 是否离任"),
 		column(colRemark, "备注（只核对，不保存）", "remark (checked, not stored)", "备注"),
 		column(colID, "系统编号", "id", "编号 人员编号"),
+		stampColumn(),
 	}
 }
 
@@ -79,6 +80,7 @@ const homesAtOnce = 16
 type People struct {
 	County   *county.County
 	Registry *people.Registry
+	Office   Office
 	Door     *submit.Door
 	Now      func() time.Time
 }
@@ -96,7 +98,7 @@ func (p People) vocabulary() *vocabulary {
 	return newVocabulary(p.County.Rules(), p.County.Territory(), homes)
 }
 
-func (p People) plan(in *Input) (*Plan, error) {
+func (p People) plan(ctx context.Context, in *Input) (*Plan, error) {
 	p.Registry.UsePeople()
 	var all []*known
 	for _, one := range p.Registry.People() {
@@ -109,11 +111,34 @@ func (p People) plan(in *Input) (*Plan, error) {
 	pl := newPlanner(in, p.vocabulary(), all, p.Now())
 	pl.ownRolesFixed = p.Registry.RolesFixed(in.By, in.By.Person)
 	pl.unrung = p.Registry.Unrung
-	plan, changes := pl.plan()
-	var err error
+	plan, changes, err := pl.plan(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var territory document
+	if pl.addStreets && len(pl.newStreets) > 0 {
+		next := pl.territory.Indexed()
+		next.Areas = append(next.Areas, pl.newStreets...)
+		if territory, err = nextTerritory(p.Office, p.Registry, in.By, next); err != nil {
+			return nil, errStreets(err)
+		}
+	}
 	plan.Fingerprint, err = json.Marshal(changes)
-	plan.Apply = func(ctx context.Context, done func(Step)) error { return p.apply(ctx, in, pl.homes, changes, done) }
+	plan.Fingerprint = append(plan.Fingerprint, territory.text...)
+	plan.Apply = func(ctx context.Context, done func(Step)) error {
+		if _, err := record(ctx, p.Office, p.Door, in.By, territory); err != nil {
+			return errStreets(err)
+		}
+		return p.apply(ctx, in, pl.homes, changes, done)
+	}
 	return plan, err
+}
+
+func errStreets(err error) error {
+	if isStale(err) {
+		return api.ErrListChanged
+	}
+	return alerts.Mistakef("不能添加街巷：%s", "the streets cannot be added: %s", err)
 }
 
 // apply writes the registers. Each changes as a whole, and the same list again finds only the others left to do.

@@ -13,6 +13,9 @@ import (
 // exportSheet is the name of an export's only sheet.
 const exportSheet = "人员 People"
 
+// exampleMark begins the name in the template's example row, which package sheet skips if it was left in.
+const exampleMark = "（例）"
+
 // PeopleTemplate returns an empty list of people with an example to fill in.
 func (People) PeopleTemplate() sheet.Table {
 	return sheet.Table{
@@ -28,7 +31,7 @@ func (p People) PeopleTable(all []api.PersonView) sheet.Table { return p.vocabul
 
 func (v *vocabulary) table(all []api.PersonView) sheet.Table {
 	t := People{}.PeopleTemplate()
-	t.Rows = nil
+	t.Headers, t.Rows = append(t.Headers, stampHeader), nil
 	for _, p := range all {
 		var home, township string // of a removed village, empty: that changes nobody's home
 		if at, listed := v.homes.byID[string(p.Home)]; listed {
@@ -50,7 +53,7 @@ func (v *vocabulary) table(all []api.PersonView) sheet.Table {
 			}
 			t.Rows = append(t.Rows, []any{
 				sheet.Code(p.ID), p.Name, sheet.FormatPhone(p.Phone), sheet.Code(home), strings.Join(roles, "、"),
-				sheet.Code(area), firstDay(g.From), until, strings.Join(skills, "、"), township,
+				sheet.Code(area), firstDay(g.From), until, strings.Join(skills, "、"), township, stampOf(p.Version),
 			})
 		}
 	}
@@ -59,7 +62,7 @@ func (v *vocabulary) table(all []api.PersonView) sheet.Table {
 
 // written returns the name of a role or skill if that is read as the same one again, else its id.
 func written(id, name string, ids map[string]string) string {
-	if ids[wordKey(name)] != id || len(split(name)) != 1 {
+	if ids[wordKey(name)] != id || slices.ContainsFunc(split(name), func(part string) bool { return ids[wordKey(part)] != id }) {
 		return id
 	}
 	return name

@@ -17,8 +17,9 @@ import (
 func (o *office) views() (all []api.PersonView) {
 	for _, p := range o.People.People() {
 		contact, _ := o.People.Contact(p.ID)
+		grants := o.People.Grants(p.ID)
 		info := api.PersonInfo{ID: p.ID, Name: p.Name, Roles: p.Roles, Home: p.Home, Skills: p.Skills}
-		all = append(all, api.PersonView{PersonInfo: info, Phone: contact.Phone, Grants: o.People.Grants(p.ID)})
+		all = append(all, api.PersonView{PersonInfo: info, Phone: contact.Phone, Grants: grants, Version: api.PersonVersion(p, contact, grants)})
 	}
 	return all
 }
@@ -101,5 +102,39 @@ func TestSomebodyOfARemovedVillageIsExportedWithoutItsID(t *testing.T) {
 		}
 		o.counts(o.bring(strings.Replace(file, "138 0000 0008", "138 0000 0007", 1)), api.ListCounts{Changed: 1, Warned: 1, Same: len(p.Rows) - 1})
 		o.has("韩梅", "v0a1b2c3d 13800000007 volunteer")
+	})
+}
+
+func TestARoleWithTwoNamesIsExportedByThem(t *testing.T) {
+	inOffice(t, func(o *office) {
+		o.bring("姓名,村,职务\n赵春梅,辛屯,志愿者、帮大姐\n")
+		o.has("赵春梅", "xinzhuang volunteer helper")
+		file := o.export(false)
+		if !strings.Contains(file, ",志愿者、帮大哥、帮大姐,") {
+			o.t.Error(file)
+		}
+		for _, file := range []string{file, strings.ReplaceAll(file, "帮大哥、帮大姐", "helper")} {
+			o.counts(o.preview(file), api.ListCounts{Same: len(o.People.People())})
+		}
+	})
+}
+
+func TestAnOldExportKeepsAColleaguesLaterChange(t *testing.T) {
+	inOffice(t, func(o *office) {
+		o.bring("姓名,村,职务,电话,范围,截止,技能\n赵春梅,辛屯,网格员、志愿者,13900138101,辛屯村、张永村,2027-06-30,急救\n钱大海,辛屯,网格员,13900138102,,,\n")
+		old := strings.Replace(o.export(false), "139 0013 8102", "139 0013 8202", 1)
+		o.change(roomtest.Box, api.PersonChange{ID: o.id("赵春梅"), Phone: new("13900138901"), Grants: &[]alerts.Grant{{Role: alerts.Guard}}})
+
+		p := o.bring(old)
+		o.says(p, "赵春梅 skipped !这份表导出之后", "钱大海 changed !电话")
+		o.has("赵春梅", "xinzhuang 13900138901 guard first_aid")
+		o.has("钱大海", "xinzhuang 13900138202 grid_worker")
+
+		o.change(roomtest.Box, api.PersonChange{ID: o.id("钱大海"), Phone: new("13900138902")}) // both have changed him
+		p = o.preview(old)
+		o.says(p, "钱大海 changed -这份表导出之后")
+		o.refuses(old, api.ListChoices{Confirm: p.Confirm}, api.ErrListLosses)
+
+		o.says(o.preview(old, api.ListChoices{Columns: map[string]string{stampHeader: ""}}), "赵春梅 changed", "看不出导出之后是否有人改过")
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
+	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -137,6 +138,23 @@ func (pl *planner) sheetHome(e *entry, township string) (text string, _ error) {
 		return "", alerts.Mistakef("没有填村或站点。请补上，或者为整份名单指定一个。", "the station is missing; fill it in, or give one for all rows")
 	}
 	return text, nil
+}
+
+// checkTownship says so if the township that a row names is not that of its home.
+func (pl *planner) checkTownship(e *entry) {
+	switch text := e.cell(colTownship); {
+	case text == "" || slices.Contains(e.row.Filled, colTownship):
+	case e.namesOwnTownship() || text == pl.streetCell(e):
+	case e.township == "":
+		e.note("%s没有登记乡镇，“%.40s”没有采用。", "%s is listed without a township, so %.40q is not used", e.out.Where, text)
+	default:
+		e.warn("%s属于%s，“%.40s”没有采用。如果这一列写的是村里的街，请把表头改成“街巷”。",
+			"%s lies in %s, so %.40q is not used; if that column holds the village's streets, call it 街巷", e.out.Where, e.township, text)
+	}
+}
+
+func (e *entry) namesOwnTownship() bool {
+	return e.township != "" && strings.HasSuffix(townshipStem(e.cell(colTownship)), townshipStem(e.township))
 }
 
 func (pl *planner) setHome(e *entry, id string) {

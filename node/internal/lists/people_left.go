@@ -11,7 +11,7 @@ import (
 )
 
 // leftWords are what offices write about somebody whom they keep on a list although he is gone.
-const leftWords = `(?:离职|辞职|离任|卸任|免职|辞退|解聘|离岗|退出|调离|调出|调走|迁出|去世|死亡|已故|病故|停用|(?:不|非|不再)在[岗职任])`
+const leftWords = `(?:离职|辞职|离任|卸任|免职|辞退|解聘|离岗|退出|调离|调出|调走|迁出|去世|死亡|已故|病故|停用|禁用|注销|开除|除名|清退|撤职|解雇|(?:不|非|不再)在[岗职任])`
 
 // retired does not say so: many volunteers are.
 const retired = "退休"
@@ -71,6 +71,32 @@ func (e *entry) leaving(now time.Time) (sign alerts.Text, gone bool) {
 		weigh(mentions && (clearly || !e.hasColumn(colStatus) && !e.hasColumn(colLeft)), clearly, "此人列在“%s”里", "this person is listed under %q", title)
 	}
 	return sign, gone
+}
+
+// The meanings of a status. The county's glossary has these ids.
+const statusServing, statusLeft = "serving", "left"
+
+func statusOptions() []alerts.Coded {
+	return []alerts.Coded{{ID: statusServing, Name: alerts.Text{Zh: "在岗", En: "Serving"}}, {ID: statusLeft, Name: alerts.Text{Zh: "已离开", En: "Left"}}}
+}
+
+var saysServing = regexp.MustCompile(`^(?i:(?:[已仍]?(?:在[岗职任册编]?|现任|正常|有效|启用|正式|试用期?)中?)+|active|serving|` + denied.String() + `)$`)
+
+// askStatus asks the clerk about a status that says neither that somebody serves nor that he may have left.
+func (pl *planner) askStatus(e *entry) (gone bool, _ error) {
+	text := squeezed(e.cell(colStatus))
+	if text == "" || saysYes.MatchString(text) || saysServing.MatchString(text) {
+		return false, nil
+	}
+	if mentions, _ := saysGone(text); mentions {
+		return false, nil // leaving has warned
+	}
+	// One system writes 0 for those who serve, and the next 1.
+	means := pl.words.Meaning(Question{Column: colStatus, Word: text, Once: serialNumber.MatchString(text)})
+	if means == "" {
+		return false, alerts.Mistakef("不认识状态“%.40s”。请指定它算“在岗”还是“已离开”。", "the status %.40q is not known; say whether it means serving or left", text)
+	}
+	return means == statusLeft, nil
 }
 
 // skipGone leaves out the row of somebody who has left. Nothing in it needs to be right, and it changes nobody: if the person is

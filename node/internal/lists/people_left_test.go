@@ -18,6 +18,8 @@ func TestWhoHasLeftIsNotImported(t *testing.T) {
 			"名单\n" + head + ",是否在岗" + row + ",否":                 gone + "是否在岗一栏写着“否”",
 			"名单\n" + head + ",状态" + row + ",已离职":                 gone,
 			"名单\n" + head + ",状态" + row + ",不在岗":                 gone,
+			"名单\n" + head + ",状态" + row + ",已注销":                 gone,
+			"名单\n" + head + ",状态" + row + ",开除":                  gone,
 			"名单\n" + head + ",是否离职" + row + ",是":                 gone,
 			"名单\n" + head + ",离职日期" + row + ",1999.3.1":          gone + "离职一栏写着“1999.3.1”",
 			"离职\n" + head + ",电话\n赵春梅,没有的村,楼长,138":               gone,
@@ -54,5 +56,18 @@ func TestAListEndsNobodyButSaysWhoHasLeft(t *testing.T) {
 		o.has("赵春梅", "xinzhuang 13800138101 grid_worker")
 		o.has("钱大海", "xinzhuang grid_worker")
 		o.has("吴秀英")
+	})
+}
+
+func TestAnUnknownStatusIsAQuestion(t *testing.T) {
+	const file = "姓名,村,职务,状态\n赵春梅,辛屯,网格员,正常\n钱大海,辛屯,网格员,借调\n孙立军,辛屯,网格员,不正常\n李建国,辛屯,网格员,0\n"
+	inOffice(t, func(o *office) {
+		o.counts(o.preview(file), api.ListCounts{Added: 1, Wrong: 3})
+		o.bring(file, api.ListChoices{Words: []api.ListWord{{Word: "借调", Means: "在岗"}, {Word: "不正常", Means: "已离开"}, {Word: "0", Means: "left"}}})
+		o.has("钱大海", "xinzhuang grid_worker")
+		o.has("孙立军")
+		if p := o.preview(file); len(p.Questions) != 1 || p.Questions[0].Word != "0" {
+			o.t.Errorf("asked again: %+v", p.Questions)
+		}
 	})
 }

@@ -59,7 +59,7 @@ func (pl *planner) matchID(e *entry) error {
 		return nil
 	}
 	if madeID.MatchString(id) {
-		return alerts.Mistakef("系统里没有这个编号的人，可能已被删除。如果确实要新增，请清空“编号”。", "nobody has the id %s; leave it empty for a new person", id)
+		return alerts.Mistakef("系统里没有这个编号的人，可能已被删除。如果确实要新增，请清空“编号”。", "nobody has this id; leave it empty for a new person")
 	}
 	pl.noteOnce(alerts.Textf("“编号”一列不是本系统导出的编号，已忽略。", "the column of ids has the office's own numbers, which are ignored"))
 	return nil

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -64,9 +65,12 @@ func (o OlderCounty) Plan(file []byte, choices api.ListChoices) (api.ListPreview
 		return api.ListPreview{}, nil, err
 	}
 	forms := map[alerts.StationID][]api.PersonForm{}
-	plan := func(in *Input) (*Plan, error) {
+	plan := func(ctx context.Context, in *Input) (*Plan, error) {
 		pl := newPlanner(in, v, o.known(), time.Now())
-		plan, changes := pl.plan()
+		plan, changes, err := pl.plan(ctx)
+		if err != nil {
+			return nil, err
+		}
 		for home, all := range changes {
 			for _, c := range all {
 				forms[home] = append(forms[home], api.PersonForm{Person: c.ID, Name: c.Name, Phone: c.Phone, Grants: c.Grants, Skills: c.Skills})
@@ -78,7 +82,7 @@ func (o OlderCounty) Plan(file []byte, choices api.ListChoices) (api.ListPreview
 		}
 		return plan, nil
 	}
-	c, err := Kind{Columns: peopleColumns(), Plan: plan}.check(new(reader), alerts.Subject{}, file, choices, glossary{})
+	c, err := Kind{Columns: peopleColumns(), Plan: plan}.check(context.Background(), new(reader), alerts.Subject{}, file, choices, glossary{})
 	if err != nil {
 		return api.ListPreview{}, nil, err
 	}

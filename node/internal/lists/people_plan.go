@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"context"
 	"errors"
 	"slices"
 	"strings"
@@ -11,9 +12,6 @@ import (
 	"hivemesh/node/internal/people"
 	"hivemesh/node/sheet"
 )
-
-// exampleMark begins the name in the template's example row, which is skipped if it was left in.
-const exampleMark = "（例）"
 
 // planner works out what one list of people would do. It reads nothing but its own fields, and takes time in proportion to rows
 // and people.
@@ -29,6 +27,10 @@ type planner struct {
 
 	ownRolesFixed bool // the county forbids by to change his own roles
 
+	streets    *streets
+	addStreets bool
+	newStreets []alerts.Area // that the rows name, whether or not they are added
+
 	filledIn  map[string]bool // the bounds that some row gives
 	ofKnown   map[*known]*entry
 	ofNew     map[nameAt][]*entry
@@ -41,7 +43,7 @@ func newPlanner(in *Input, v *vocabulary, all []*known, now time.Time) *planner 
 	pl := &planner{
 		vocabulary: v, register: newRegister(all), rows: in.Rows, forAll: in.Choices.ForAll, words: in.Words, by: in.By.Person, now: now,
 		filledIn: map[string]bool{}, ofKnown: map[*known]*entry{}, ofNew: map[nameAt][]*entry{}, newPhones: map[string]*entry{},
-		lifelines: map[string]bool{},
+		lifelines: map[string]bool{}, streets: newStreets(v), addStreets: in.Choices.AddStreets,
 	}
 	v.offer(in.Words)
 	return pl
@@ -50,8 +52,11 @@ func newPlanner(in *Input, v *vocabulary, all []*known, now time.Time) *planner 
 func (pl *planner) noteOnce(t alerts.Text) { addOnce(&pl.notes, t) }
 
 // plan returns the preview's rows and the changes by home. New people have no id yet.
-func (pl *planner) plan() (*Plan, map[alerts.StationID][]api.PersonChange) {
-	entries := pl.readAll()
+func (pl *planner) plan(ctx context.Context) (*Plan, map[alerts.StationID][]api.PersonChange, error) {
+	entries := pl.readAll(ctx)
+	if err := ctx.Err(); err != nil {
+		return nil, nil, err
+	}
 	var sound []*entry
 	for _, e := range entries {
 		if e.out.Outcome != "" {
@@ -67,16 +72,18 @@ func (pl *planner) plan() (*Plan, map[alerts.StationID][]api.PersonChange) {
 	pl.keepAdmins(sound)
 	changes := map[alerts.StationID][]api.PersonChange{}
 	for _, e := range sound {
-		if c := pl.change(e); e.out.Outcome != api.RowSame {
+		if c := pl.change(e); e.out.Outcome == api.RowAdded || e.out.Outcome == api.RowChanged {
 			changes[e.home] = append(changes[e.home], c)
 		}
 	}
+	sound = among(sound, func(e *entry) bool { return e.out.Outcome != api.RowSkipped })
 	pl.noteUnrung(sound, changes)
 	plan := &Plan{Notes: pl.notes, Rows: make([]api.ListRow, len(entries)), Personal: func(text string) bool { return pl.register.names[text] }}
 	for k, e := range entries {
 		plan.Rows[k] = e.out
 	}
-	return plan, changes
+	plan.NewStreets = pl.collectStreets(sound)
+	return plan, changes, nil
 }
 
 // noteUnrung adds to the rows that change roles who loses a push address by that.
@@ -100,12 +107,12 @@ func (pl *planner) noteUnrung(entries []*entry, changes map[alerts.StationID][]a
 }
 
 // readAll returns an entry for each person, and for each row that is left out.
-func (pl *planner) readAll() (entries []*entry) {
+func (pl *planner) readAll(ctx context.Context) (entries []*entry) {
 	for _, row := range pl.underHeadings(pl.rows) {
-		e := &entry{row: row, out: api.ListRow{Sheet: row.Sheet, Line: row.Line, Name: shortened(row.Cells[colName])}}
-		if strings.HasPrefix(sheet.Narrow(row.Cells[colName]), sheet.Narrow(exampleMark)) {
-			continue
+		if ctx.Err() != nil {
+			return nil
 		}
+		e := &entry{row: row, out: api.ListRow{Sheet: row.Sheet, Line: row.Line, Name: shortened(row.Cells[colName])}}
 		for _, column := range []string{colArea, colUntil} {
 			pl.filledIn[column] = pl.filledIn[column] || e.cell(column) != ""
 		}
@@ -178,14 +185,17 @@ func (pl *planner) merge(e *entry) (merged bool, _ error) {
 	case len(first.wishes) > maxGrants:
 		return false, alerts.Mistakef("一个人最多 %d 个角色。", "a person has at most %d roles", maxGrants)
 	}
-	had := len(first.wishes) + len(first.skills)
+	had := len(first.wishes) + len(first.skills) + len(first.newStreets)
+	for _, s := range e.newStreets {
+		addOnce(&first.newStreets, s)
+	}
 	for _, w := range e.wishes {
 		addOnce(&first.wishes, w)
 	}
 	for _, s := range e.skills {
 		addOnce(&first.skills, s)
 	}
-	if len(first.wishes)+len(first.skills) == had {
+	if len(first.wishes)+len(first.skills)+len(first.newStreets) == had {
 		return false, skip{why: alerts.Textf("和%s重复。如果是两个人，请填上各自的电话。", "repeats %s; two people need a telephone number each", first.at())}
 	}
 	first.onlyRoles, first.onlySkills = first.onlyRoles || e.onlyRoles, first.onlySkills || e.onlySkills
@@ -275,6 +285,7 @@ func (pl *planner) change(e *entry) (c api.PersonChange) {
 		e.out.Outcome = api.RowSame
 	default:
 		e.out.Outcome, c.ID, c.Version = api.RowChanged, k.ID, api.PersonVersion(k.Person, k.contact, k.grants)
+		pl.checkStamp(e, c)
 	}
 	return c
 }

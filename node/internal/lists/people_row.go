@@ -41,6 +41,7 @@ type entry struct {
 	township    string // of home
 	wishes      []wish
 	skills      []string
+	newStreets  []*alerts.Area
 	// Whether what the person has beyond the list is taken away.
 	onlyPhone, onlyRoles, onlySkills bool
 
@@ -55,9 +56,11 @@ type skip struct {
 
 func (s skip) Error() string { return s.why.En }
 
-// cell returns the text in a column, or "" for the fillers that offices write into empty cells.
-func (e *entry) cell(column string) string {
-	if text := e.row.Cells[column]; text != "" && !sheet.Empty(text) {
+func (e *entry) cell(column string) string { return cellOf(e.row, column) }
+
+// cellOf returns the text in a column, or "" for the fillers that offices write into empty cells.
+func cellOf(row sheet.Row, column string) string {
+	if text := row.Cells[column]; text != "" && !sheet.Empty(text) {
 		return text
 	}
 	return ""
@@ -94,6 +97,10 @@ func (pl *planner) read(e *entry) []error {
 		e.warn("%s。这个人如果已经不在岗，请把这一行删掉；已经登记过的，请在“人员”里点“停用此人”。",
 			"%s; if this person has left, delete the row, and end them if they are registered", sign)
 	}
+	gone, unknownStatus := pl.askStatus(e)
+	if gone {
+		return []error{pl.skipGone(e, alerts.Textf("是否在岗一栏写着“%.40s”", "the status is %.40q", e.cell(colStatus)))}
+	}
 	if err := pl.matchID(e); err != nil {
 		return []error{err}
 	}
@@ -108,6 +115,10 @@ func (pl *planner) read(e *entry) []error {
 			errs = append(errs, err)
 		}
 	}
+	if unknownStatus != nil {
+		errs = append(errs, unknownStatus)
+	}
+	pl.checkTownship(e)
 	pl.readSkills(e)
 	if err := pl.readRoles(e); err != nil {
 		errs = append(errs, err)
@@ -168,7 +179,7 @@ func (pl *planner) findPlace(in *places, column, text, township, hint string) (s
 	case len(found) > 1:
 		return "", alerts.Mistakef("有 %d 个地方叫“%.40s”。请加一列“乡镇”，或者指定是哪一个。", "%d places are called %.40q; add a column for the township, or say which is meant", len(found), text)
 	case column == colArea:
-		return "", alerts.Mistakef("辖区里没有“%.40s”。请指定它是哪个区域，或者改写这一格。", "there is no area %.40q; say which is meant, or correct the cell", q.Word)
+		return "", alerts.Mistakef("辖区里没有“%.40s”。请指定它是哪个区域，或者改写这一格；还没有边界的村，请先在“辖区”里上传。", "there is no area %.40q; say which is meant, correct the cell, or upload its outline first", q.Word)
 	}
 	return "", alerts.Mistakef("没有“%.40s”这个村或站点。请指定它是哪一个，或者先到“村庄站点”里添加。", "there is no station %.40q; say which is meant, or add the village first", q.Word)
 }
@@ -205,8 +216,14 @@ func (pl *planner) readRoles(e *entry) error {
 	var named, resident bool
 	for _, column := range []string{colRoles, colTitle, colStanding, ""} {
 		text := e.cell(column)
-		if column == "" {
+		switch column {
+		case "":
 			text = pl.forAll[colRoles]
+		case colTitle:
+			text = strings.Trim(e.row.Job+"、"+text, "、")
+		}
+		if len(roles) > 0 && column != "" {
+			pl.noteUnusedTitles(e, text, roles)
 		}
 		if len(roles) > 0 || text == "" {
 			continue
@@ -233,15 +250,33 @@ func (pl *planner) readRoles(e *entry) error {
 	if slices.Equal(roles, []alerts.Role{alerts.Reporter}) && (e.known == nil || e.onlyRoles) && (resident || pl.forAll[colRoles] != "") {
 		e.note("角色是“群众”：可以上报，但不会收到报警。", "a reporter can raise alerts, but hears no alarm")
 	}
-	bounds, err := pl.readBounds(e)
+	all, err := pl.readBounds(e)
 	if err != nil {
 		return err
 	}
-	if err := pl.wishFor(e, roles, bounds); err != nil {
-		return err
+	for _, bounds := range all {
+		if err := pl.wishFor(e, roles, bounds); err != nil {
+			return err
+		}
 	}
 	pl.wishStreets(e)
 	return nil
+}
+
+// noteUnusedTitles names the titles in a cell that an earlier column of the row overrides.
+func (pl *planner) noteUnusedTitles(e *entry, text string, roles []alerts.Role) {
+	if text == "" {
+		return
+	}
+	for _, word := range split(text, pl.roles, pl.titles) {
+		switch role := cmp.Or(pl.roles[wordKey(word)], pl.titles[squeezed(word)]); {
+		case slices.Contains(roles, alerts.Role(role)):
+		case word == "群众" || slices.Contains(politicalStatus, word):
+			pl.noteOnce(politicalStatusUnused)
+		default:
+			e.note("这一行已有角色，“%.40s”没有采用。如果也要，请写进同一格。", "the row has a role already, so %.40q is not used; to give both, write them in one cell", word)
+		}
+	}
 }
 
 func (pl *planner) findRoles(e *entry, text string) (roles []alerts.Role, err error) {
@@ -250,7 +285,9 @@ func (pl *planner) findRoles(e *entry, text string) (roles []alerts.Role, err er
 		if e.known != nil && slices.ContainsFunc(e.known.grants, func(g alerts.Grant) bool { return string(g.Role) == word }) {
 			id = word // the rules may no longer have it
 		}
-		if id == "" && !slices.Contains(politicalStatus, word) {
+		if id == "" && slices.Contains(politicalStatus, word) {
+			pl.noteOnce(politicalStatusUnused)
+		} else if id == "" {
 			if id = pl.words.Meaning(Question{Column: colRoles, Word: word, Usual: pl.titles[squeezed(word)]}); id == "" {
 				err = alerts.Mistakef("不认识“%.40s”。请指定它对应哪个角色。", "there is no role %.40q; say which role it stands for", word)
 			}
@@ -275,6 +312,9 @@ func (pl *planner) wishFor(e *entry, roles []alerts.Role, bounds wish) error {
 			if w.Area != "" && len(roles) == 1 && e.cell(colArea) != "" {
 				return alerts.Mistakef("管理员管全县，请把“范围”清空。", "an admin is the whole county's; leave out the area")
 			}
+			if w.Area != "" && len(roles) == 1 {
+				e.note("管理员管全县，不按网格或范围分。", "an admin is the whole county's, so the grid or area is not used")
+			}
 			w.Area, w.hasArea = "", true
 		}
 		e.wishes = append(e.wishes, w)
@@ -282,11 +322,25 @@ func (pl *planner) wishFor(e *entry, roles []alerts.Role, bounds wish) error {
 	return nil
 }
 
-// readBounds reads area and time. The last day is included.
-func (pl *planner) readBounds(e *entry) (w wish, err error) {
-	if w.Area, w.hasArea, err = pl.readArea(e); err != nil {
-		return w, err
+// readBounds returns the row's period once for each of its areas, or once without an area.
+func (pl *planner) readBounds(e *entry) (all []wish, _ error) {
+	areas, err := pl.readAreas(e)
+	if err != nil {
+		return nil, err
 	}
+	w, err := pl.readPeriod(e)
+	if len(areas) == 0 {
+		return []wish{w}, err
+	}
+	for _, id := range areas {
+		w.Area, w.hasArea = id, true
+		all = append(all, w)
+	}
+	return all, err
+}
+
+// readPeriod reads the first and the last day, which is included.
+func (pl *planner) readPeriod(e *entry) (w wish, err error) {
 	day := func(column string, parse func(string, *time.Location) (time.Time, error)) (_ time.Time, given bool, _ error) {
 		text := cmp.Or(e.cell(column), pl.forAll[column])
 		if text == "" || slices.Contains(unlimitedWords, text) {
@@ -305,39 +359,4 @@ func (pl *planner) readBounds(e *entry) (w wish, err error) {
 		w.Until = w.Until.AddDate(0, 0, 1)
 	}
 	return w, nil
-}
-
-func (pl *planner) readArea(e *entry) (id string, given bool, err error) {
-	text := e.cell(colArea)
-	if grid := e.cell(colGrid); text == "" && grid != "" {
-		if id = pl.findGrid(e, grid); id != "" {
-			return id, true, nil
-		}
-		e.note("辖区里没有网格“%.40s”，这一格不起作用。", "the territory has no grid %.40q, so that cell is not used", grid)
-	}
-	switch text = cmp.Or(text, pl.forAll[colArea]); {
-	case text == "" || slices.Contains(countywideWords, text):
-		return "", text != "", nil
-	case e.known != nil && slices.ContainsFunc(e.known.grants, func(g alerts.Grant) bool { return g.Area == text }):
-		return text, true, nil // the territory may no longer have it
-	}
-	if id, err = pl.findPlace(pl.areas, colArea, text, "", e.township); id == api.NoMeaning {
-		return "", false, nil
-	}
-	return id, true, err
-}
-
-// findGrid returns the area that an office's name of a grid means, or "". Every village has a 第一网格.
-func (pl *planner) findGrid(e *entry, text string) string {
-	village := villageStem(pl.homes.name(string(e.home)))
-	found := slices.Concat(pl.areas.find(text, e.township, ""), pl.areas.find(village+text, e.township, ""), pl.areas.find(village+"村"+text, e.township, ""))
-	if gridEnding.ReplaceAllString(squeezed(text), "") == "" {
-		found = among(found, func(p place) bool {
-			return strings.HasPrefix(p.name, village) || villageStem(pl.areas.name(pl.territory.Area(p.id).Parent)) == village
-		})
-	}
-	if len(found) != 1 {
-		return ""
-	}
-	return found[0].id
 }

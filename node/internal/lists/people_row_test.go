@@ -74,7 +74,21 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 			file: "姓名,村,职务\n赵春梅,辛屯,网格员（兼）\n钱大海,辛屯,村支书（兼网格长）\n孙立军,辛屯,网格员(专职)\n",
 			has:  map[string]string{"赵春梅": "xinzhuang grid_worker", "钱大海": "xinzhuang village_cadre grid_leader", "孙立军": "xinzhuang grid_worker"},
 		},
-		"a character that GBK lacks": {file: "姓名,站点,角色\n刘?,辛屯村站,网格员\n", says: []string{"wrong", "丢失"}},
+		"a masked name": {file: "姓名,村,职务\n蒋*秀,辛屯,网格员\n沈某栋,辛屯,网格员\n", says: []string{"蒋*秀 wrong #“蒋*秀”里有字被遮住", "沈某栋 added !"}},
+		"examples": {
+			file: "序号,姓名,村,职务,备注\n示例,张三,辛屯,网格员,\n,例：李四,辛屯,网格员,\n0,王五,辛屯,网格员,示例，请删除\n1,赵春梅,辛屯,网格员,例会召集人\n",
+			says: []string{"第 2、3、4 行是填表示例"}, has: map[string]string{"赵春梅": "xinzhuang grid_worker"},
+		},
+		"values that are not used": {
+			file: "姓名,乡镇,村,角色,职务,身份,范围,网格\n赵春梅,柳河镇,辛屯,志愿者,村支书,党员,张永村,三网格\n",
+			says: []string{"“柳河镇”没有采用", "“村支书”没有采用", "政治面貌不登记", "“三网格”不起作用"}, has: map[string]string{"赵春梅": "xinzhuang volunteer/zhangyong"},
+		},
+		"several villages": {
+			file: "姓名,站点,职务,负责村\n赵春梅,曹家务乡派出所,辅警,辛屯，韩村镇 张永村\n钱大海,辛屯,执行联络员,\"辛屯村\n张永村\"\n",
+			has:  map[string]string{"赵春梅": "caojiawu-post auxiliary_police/xinzhuang auxiliary_police/zhangyong", "钱大海": "xinzhuang enforcement/xinzhuang enforcement/zhangyong"},
+		},
+		"an unknown one of several villages": {file: "姓名,村,职务,范围\n赵春梅,辛屯,辅警,柳林村、韩村镇张永村\n", says: []string{"辖区里没有“柳林村”"}},
+		"a character that GBK lacks":         {file: "姓名,站点,角色\n刘?,辛屯村站,网格员\n", says: []string{"wrong", "丢失"}},
 		"群众 as the political status": {
 			file: "姓名,身份,村\n赵春梅,群众,辛屯\n钱大海,中共党员,辛屯\n", choices: forAll(colRoles, "网格员"),
 			has: map[string]string{"赵春梅": "xinzhuang grid_worker", "钱大海": "xinzhuang grid_worker"},

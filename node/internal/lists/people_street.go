@@ -1,15 +1,27 @@
 package lists
 
 import (
-	"cmp"
 	"slices"
 
 	"hivemesh/alerts"
 )
 
+// streetCell returns the streets that a row names. The header 街道 means a township in town, and a street in a village.
+func (pl *planner) streetCell(e *entry) string {
+	own, other := e.cell(colStreet), e.cell(colTownship)
+	if own != "" || other == "" {
+		return own
+	}
+	isStreet := func(name string) bool { return len(pl.streets.find(e.home, name)) > 0 }
+	if slices.Contains(e.row.Filled, colTownship) || e.namesOwnTownship() || !slices.ContainsFunc(split(other), isStreet) {
+		return ""
+	}
+	return other
+}
+
 // wishStreets limits the role of informant to the streets that a row names. The row's other roles keep their areas.
 func (pl *planner) wishStreets(e *entry) {
-	text := e.cell(colStreet)
+	text := pl.streetCell(e)
 	if text == "" {
 		return
 	}
@@ -20,31 +32,61 @@ func (pl *planner) wishStreets(e *entry) {
 		}
 	}
 	if k < 0 {
-		e.note("只有信息员按街巷分，“街巷”这一格不起作用。", "only informants belong to a street, so that cell is not used")
+		e.note("只有信息员按街巷分，“%.40s”不起作用。", "only informants belong to a street, so %.40q is not used", text)
 		return
 	}
-	home, village := e.home, (*alerts.Area)(nil)
-	if e.known != nil {
-		home = cmp.Or(home, e.known.Home)
-	}
-	if at := pl.homes.byID[string(home)].at; at != nil {
-		village = pl.territory.Area(pl.territory.AreaNear(*at))
-	}
+	informant := e.wishes[k]
 	var wishes []wish
 	for _, name := range split(text) {
-		street := pl.territory.StreetCalled(village, squeezed(name))
-		if street == nil {
-			e.warn("%[1]s没有“%.40[2]s”这条街，这一格不起作用。请先在“街巷”里添加，再导入一次。",
-				"%[1]s has no street %.40[2]q, so that cell is not used; add the street and give the list again", pl.homes.name(string(home)), name)
-			return
-		}
-		w := e.wishes[k]
-		w.Area, w.hasArea = street.ID, true
+		w := informant
+		w.Area, w.hasArea = pl.findStreet(e, name, informant.Area), true
 		wishes = append(wishes, w)
 	}
-	if len(wishes) > 0 {
-		e.wishes = slices.Replace(e.wishes, k, k+1, wishes...)
+	if len(wishes) == 0 || slices.ContainsFunc(wishes, func(w wish) bool { return w.Area == "" }) {
+		return
 	}
+	if area := e.cell(colArea); area != "" {
+		e.note("信息员按街巷算，不按范围“%.40s”。", "the informant gets the streets, not the area %.40q", area)
+	}
+	e.wishes = slices.Insert(slices.DeleteFunc(e.wishes, func(w wish) bool { return w.Role == informant.Role }), k, wishes...)
+}
+
+// findStreet returns the id of a street that exists or will be added, or else "" and warns.
+func (pl *planner) findStreet(e *entry, name, area string) string {
+	found := pl.streets.find(e.home, name)
+	if len(found) == 1 {
+		return found[0]
+	}
+	if len(found) > 1 {
+		e.warn("%s有几条街都叫“%.40s”，这一格不起作用。请先在“街巷”里改名。", "%s has several streets called %.40q, so that cell is not used; rename them first", e.out.Where, name)
+		return ""
+	}
+	street, err := pl.streets.draft(e.home, name, area)
+	if err != nil {
+		e.warn("%s没有“%.40s”这条街，这一格不起作用。%s", "%s has no street %.40q, so that cell is not used; %s", e.out.Where, name, err)
+		return ""
+	}
+	addOnce(&e.newStreets, street)
+	if !pl.addStreets {
+		e.warn("%s没有“%.40s”这条街。不同时添加的话，这一格不起作用。", "%s has no street %.40q; unless it is added with the list, that cell is not used", e.out.Where, name)
+		return ""
+	}
+	e.note("在%s添加街巷“%s”。", "%s gets the new street %q", pl.areas.label(street.Parent), street.Name)
+	return street.ID
+}
+
+// collectStreets gathers the new streets of the rows that are imported, and returns their names, each after its grid.
+func (pl *planner) collectStreets(entries []*entry) (names []string) {
+	seen := map[*alerts.Area]bool{}
+	for _, e := range entries {
+		for _, street := range e.newStreets {
+			if !seen[street] {
+				seen[street] = true
+				pl.newStreets, names = append(pl.newStreets, *street), append(names, pl.areas.label(street.Parent)+" "+street.Name)
+			}
+		}
+	}
+	return names
 }
 
 func (v *vocabulary) isInformant(role alerts.Role) bool {

@@ -2,6 +2,7 @@ package lists
 
 import (
 	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -30,16 +31,22 @@ func coded(all []place) (out []alerts.Coded) {
 	return out
 }
 
-// What offices add to the name of a village, a township and a grid.
+// What offices add to the name of a village and a township.
 var (
 	villageEnding  = regexp.MustCompile(`(村民委员会|(社区)?居民委员会|(社区)?居委会|村委会?|社区)?站?$`)
 	townshipEnding = regexp.MustCompile(`(镇|乡|街道|苏木)?(人民政府|政府|办事处|办)?$`)
-	gridEnding     = regexp.MustCompile(`第?[0-9一二三四五六七八九十]*号?网格$`)
 )
 
-// villageStem is the same for 辛屯, 辛屯村, 辛屯村站, 辛屯村委会 and 辛屯村民委员会.
+// villageStem is the same for 辛屯, 辛屯村, 辛屯村站, 辛屯村委会 and 辛屯村民委员会; and for 辛屯村第二网格 and 辛屯2号网格.
 func villageStem(name string) string {
 	name = squeezed(name)
+	if village, number, ok := cutGridNumber(name); ok {
+		return fmt.Sprintf("%s第%d网格", withoutVillageEnding(village), number)
+	}
+	return withoutVillageEnding(name)
+}
+
+func withoutVillageEnding(name string) string {
 	if stem := strings.TrimRight(villageEnding.ReplaceAllString(name, ""), "村"); stem != "" {
 		return stem
 	}
@@ -77,6 +84,53 @@ func newPlaces(all []place) *places {
 		}
 	}
 	return x
+}
+
+// areasOf returns the areas of a territory. Every village has a 东街 and a 第一网格, so those are named after their village.
+func areasOf(t *alerts.Territory) *places {
+	var all []place
+	for k := range t.Areas {
+		a := &t.Areas[k]
+		p := place{id: a.ID, name: a.Name}
+		switch village := t.VillageAround(a); {
+		case village == nil || village == a:
+		case a.Kind == alerts.AreaStreet:
+			p.name = village.Name + t.StreetName(a)
+		case onlyNumbered(a.Name):
+			p.name = village.Name + a.Name
+		}
+		for _, outer := range t.Enclosing(a) {
+			if outer.Kind == alerts.AreaTownship {
+				p.township = outer.Name
+			}
+		}
+		all = append(all, p)
+	}
+	x := newPlaces(all)
+	for k, a := range t.Areas {
+		if a.Kind == alerts.AreaGrid && a.Name != all[k].name { // it is found by its own name too
+			stem := villageStem(a.Name)
+			x.byStem[stem] = append(x.byStem[stem], all[k])
+		}
+	}
+	return x
+}
+
+// villageCalled returns the one village of the territory that a station is named after, or nil. It holds the station, or lies
+// in its township.
+func villageCalled(t *alerts.Territory, areas *places, station place) *alerts.Area {
+	found := among(areas.byStem[villageStem(station.name)], func(p place) bool { return t.VillageAround(t.Area(p.id)) == t.Area(p.id) })
+	own := among(found, func(p place) bool { return station.at != nil && t.Area(p.id).Reaches(*station.at) })
+	if len(own) == 0 {
+		own = among(found, func(p place) bool { return townshipStem(p.township) == townshipStem(station.township) })
+	}
+	if len(own) > 1 {
+		own = among(own, func(p place) bool { return p.name == villageName(station.name) })
+	}
+	if len(own) != 1 {
+		return nil
+	}
+	return t.Area(own[0].id)
 }
 
 // name returns the name of a place, or its id if it is gone.

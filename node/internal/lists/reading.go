@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"context"
 	"crypto/sha256"
 	"fmt"
 	"sync/atomic"
@@ -28,13 +29,13 @@ type reader struct {
 }
 
 // read is not called concurrently.
-func (r *reader) read(k Kind, file []byte, forAll, mapped map[string]string) (*reading, error) {
+func (r *reader) read(ctx context.Context, k Kind, file []byte, forAll, mapped map[string]string) (*reading, error) {
 	columns := k.sheetColumns(forAll)
 	of := fmt.Sprintf("%x %v %q", sha256.Sum256(file), columns, mapped) // fmt sorts a map
 	got := r.last.Load()
 	if got == nil || got.of != of {
 		r.forget()
-		list, err := sheet.ReadMapped(file, columns, mapped)
+		list, err := sheet.ReadMappedContext(ctx, file, columns, mapped)
 		if err != nil {
 			return nil, err
 		}

@@ -1,6 +1,8 @@
 package lists
 
 import (
+	"context"
+	"errors"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -35,6 +37,28 @@ func TestAFileIsReadOnceWhileTheClerkAnswers(t *testing.T) {
 		time.Sleep(keepReading)
 		if synctest.Wait(); o.reader.last.Load() != nil {
 			o.t.Error("a list that was abandoned is still in memory")
+		}
+	})
+}
+
+// The station checks one file at a time, so the next preview waited for one that nobody would read.
+func TestAPreviewStopsWhenItsClientHasLeft(t *testing.T) {
+	const list = "姓名,村,职务\n赵春梅,辛屯,网格员"
+	inOffice(t, func(o *office) {
+		left, leave := context.WithCancel(o.t.Context())
+		leave()
+		stops := func(file string) bool {
+			_, err := o.staff.Kind().check(left, &o.reader, o.clerk, []byte(file), api.ListChoices{}, glossary{})
+			return errors.Is(err, context.Canceled)
+		}
+		for _, file := range []string{list, o.workbook("名单\n" + list)} {
+			if !stops(file) || o.reader.last.Load() != nil {
+				o.t.Error("the file was read")
+			}
+			o.counts(o.preview(file), api.ListCounts{Added: 1})
+			if !stops(file) {
+				o.t.Error("the rows in memory were planned")
+			}
 		}
 	})
 }

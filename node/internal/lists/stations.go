@@ -3,16 +3,14 @@ package lists
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/google/uuid"
-
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/people"
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/sheet"
 )
@@ -40,20 +38,16 @@ func stationColumns() []Column {
 		column(colPlace, "经纬度", "longitude and latitude", "经纬度 坐标 经纬度坐标 位置坐标"),
 		column(colDatum, "坐标来源", "datum", "坐标来源 坐标系"),
 		column(colID, "编号", "id", "编号 站点编号 代码 村代码 区划代码 行政区划代码 统计用区划代码"),
+		stampColumn(),
 	}
-}
-
-// Office puts documents in force; see package admin.
-type Office interface {
-	ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte) (api.ConfigLosses, error)
-	SetConfig(ctx context.Context, by alerts.Subject, clientID string, which alerts.Kind, text []byte) (api.Submitted, error)
 }
 
 // Stations is the county's villages and stations as a kind of list, which can also be changed one by one.
 type Stations struct {
-	County *county.County
-	Office Office
-	Door   *submit.Door
+	County   *county.County
+	Registry *people.Registry
+	Office   Office
+	Door     *submit.Door
 }
 
 // Kind returns the kind to register.
@@ -63,15 +57,19 @@ func (s Stations) Kind() Kind { return Kind{Columns: stationColumns(), Plan: s.p
 func (s Stations) StationTable() sheet.Table { return stationTable(s.County.Listed()) }
 
 func stationTable(all []alerts.ListedStation) sheet.Table {
-	t := sheet.Table{Name: "村庄站点 Stations", Headers: []string{"编号 id", "乡镇 township", "名称 name", "类型 kind", "经度 longitude", "纬度 latitude", "坐标来源 datum"}}
+	t := sheet.Table{Name: "村庄站点 Stations", Headers: []string{"编号 id", "乡镇 township", "名称 name", "类型 kind", "经度 longitude", "纬度 latitude", "坐标来源 datum", stampHeader}}
 	for _, s := range all {
-		row := []any{sheet.Code(s.ID), cmp.Or(s.Township, "无"), s.Name, s.Kind.Name().Zh, "", "", ""} // an empty township would be filled down
-		if s.Place != nil {
-			row[4], row[5], row[6] = strconv.FormatFloat(s.Place.Lon, 'f', 6, 64), strconv.FormatFloat(s.Place.Lat, 'f', 6, 64), datumWords[alerts.WGS84].Zh
-		}
-		t.Rows = append(t.Rows, row)
+		t.Rows = append(t.Rows, append(stationCells(s), stationStamp(s)))
 	}
 	return t
+}
+
+func stationCells(s alerts.ListedStation) []any {
+	row := []any{sheet.Code(s.ID), cmp.Or(s.Township, "无"), s.Name, s.Kind.Name().Zh, "", "", ""} // an empty township would be filled down
+	if s.Place != nil {
+		row[4], row[5], row[6] = strconv.FormatFloat(s.Place.Lon, 'f', 6, 64), strconv.FormatFloat(s.Place.Lat, 'f', 6, 64), datumWords[alerts.WGS84].Zh
+	}
+	return row
 }
 
 // revision starts the next version of the list in force.
@@ -108,7 +106,9 @@ func (s Stations) ChangeStation(ctx context.Context, by alerts.Subject, c api.Ch
 	if len(lost.Losses) > 0 && c.Confirm != lost.Confirm {
 		return out, &api.UnconfirmedError{ConfigLosses: lost}
 	}
-	out.Recorded, err = s.record(ctx, by, c.ID, text)
+	renamed := s.renaming(by, r)
+	out.Warnings = append(out.Warnings, renamed.warnings...)
+	out.Recorded, err = s.record(ctx, by, c.ID, text, renamed)
 	return out, err
 }
 
@@ -117,27 +117,6 @@ func (s Stations) losses(by alerts.Subject, r *revision) (text []byte, lost api.
 		lost, err = s.Office.ConfigLosses(by, alerts.KindStationsSet, text)
 	}
 	return text, lost, asMistake(err)
-}
-
-// record sets a version and waits until this station uses it, so that the next request finds it.
-func (s Stations) record(ctx context.Context, by alerts.Subject, id string, text []byte) (recorded bool, _ error) {
-	t, err := s.Office.SetConfig(ctx, by, cmp.Or(id, uuid.NewString()), alerts.KindStationsSet, text)
-	if err == nil {
-		t.Kept, err = s.Door.AwaitInForce(ctx, t, recordWait)
-	}
-	return t.Kept.Counts(), asMistake(err)
-}
-
-func asMistake(err error) error {
-	var refusal *api.Refusal
-	var wrong *api.ConfigError
-	switch {
-	case errors.As(err, &refusal) && refusal.Code == alerts.Stale:
-		return api.ErrStationChanged
-	case errors.As(err, &wrong):
-		return alerts.Mistakef("%v", "%v", alerts.TextOf(wrong))
-	}
-	return err
 }
 
 // change makes the change of a form, and returns the station that it concerns.

@@ -20,6 +20,7 @@ type stationRow struct {
 	says  alerts.ListedStation // empty where the row is
 	match int                  // among the stations before; -1: it is new
 	id    alerts.StationID     // once it is planned
+	stamp string
 	// ifPlaced warns if the row gives its station another place. An export has a datum in every row, and most rows stay.
 	ifPlaced []alerts.Text
 }
@@ -29,15 +30,15 @@ func (row *stationRow) note(zh, en string, args ...any) {
 }
 
 func (row *stationRow) refuse(err error) {
-	row.Outcome, row.Notes, row.Warnings = api.RowWrong, []alerts.Text{alerts.TextOf(err)}, nil
+	row.Outcome, row.Notes, row.Warnings, row.Losses = api.RowWrong, []alerts.Text{alerts.TextOf(err)}, nil, nil
 }
 
-func (s Stations) plan(in *Input) (*Plan, error) {
+func (s Stations) plan(ctx context.Context, in *Input) (*Plan, error) {
 	r, err := s.revision()
 	if err != nil {
 		return nil, err
 	}
-	plan, rows, err := r.plan(in)
+	plan, rows, err := r.plan(ctx, in)
 	if err != nil || slices.EqualFunc(r.before, r.next.Stations, alerts.ListedStation.Equal) {
 		return plan, err
 	}
@@ -50,38 +51,46 @@ func (s Stations) plan(in *Input) (*Plan, error) {
 			rows[k].Losses = append(rows[k].Losses, alerts.Textf("%s（%d 人）", "%s (people: %d)", l.What, len(l.People)))
 		}
 	}
+	renamed := s.renaming(in.By, r)
+	plan.Notes = append(plan.Notes, renamed.warnings...)
 	changing := 0
 	for _, row := range rows {
+		if said, ok := renamed.areas[row.id]; ok {
+			row.Changes = append(row.Changes, said)
+		}
 		if row.Outcome == api.RowAdded || row.Outcome == api.RowChanged {
 			changing++
 		}
 	}
-	plan.Fingerprint = slices.Concat(text, []byte(lost.Confirm))
+	plan.Fingerprint = slices.Concat(text, renamed.territory.text, []byte(lost.Confirm))
 	plan.Apply = func(ctx context.Context, done func(Step)) error {
-		recorded, err := s.record(ctx, in.By, in.Choices.ID, text)
-		if err == nil {
-			accessline.Note(ctx, accessline.Line{Kind: accessline.Settings, What: "change-station"})
+		recorded, err := s.record(ctx, in.By, in.Choices.ID, text, renamed)
+		if err != nil {
+			return err
 		}
-		if err == nil {
-			done(Step{Rows: changing, Recorded: recorded, Said: alerts.Textf("全县现有 %d 个村庄站点", "the county has %d villages and stations", len(r.next.Stations))})
-		}
-		return err
+		accessline.Note(ctx, accessline.Line{Kind: accessline.Settings, What: "change-station"})
+		done(Step{Rows: changing, Recorded: recorded, Said: alerts.Textf("全县现有 %d 个村庄站点", "the county has %d villages and stations", len(r.next.Stations))})
+		return nil
 	}
 	return plan, nil
 }
 
 // plan puts the rows of a list into the revision. A list never removes a station.
-func (r *revision) plan(in *Input) (*Plan, []stationRow, error) {
+func (r *revision) plan(ctx context.Context, in *Input) (*Plan, []stationRow, error) {
 	var kinds []alerts.Coded
 	for _, k := range kindWords {
 		kinds = append(kinds, alerts.Coded{ID: string(k.kind), Name: k.kind.Name()})
 	}
 	in.Words.Offer(colKind, kinds)
 	plan, rows := &Plan{Rows: make([]api.ListRow, len(in.Rows))}, make([]stationRow, len(in.Rows))
+	above := &levels{byCode: map[string]string{}}
 	for k, cells := range in.Rows {
+		if err := ctx.Err(); err != nil {
+			return nil, nil, err
+		}
 		plan.Rows[k] = api.ListRow{Sheet: cells.Sheet, Line: cells.Line}
-		rows[k] = stationRow{ListRow: &plan.Rows[k], match: -1}
-		if err := r.read(in, cells, &rows[k]); errors.Is(err, errNoDatum) {
+		rows[k] = stationRow{ListRow: &plan.Rows[k], match: -1, stamp: cellOf(cells, colStamp)}
+		if err := r.read(in, above, cells, &rows[k]); errors.Is(err, errNoDatum) {
 			return nil, nil, err
 		} else if err != nil {
 			rows[k].refuse(err)
@@ -90,6 +99,9 @@ func (r *revision) plan(in *Input) (*Plan, []stationRow, error) {
 	r.match(rows)
 	first, unplaced := map[string]*stationRow{}, 0
 	for k := range rows {
+		if err := ctx.Err(); err != nil {
+			return nil, nil, err
+		}
 		if row := &rows[k]; row.Outcome == "" && !r.repeats(row, first) && r.putRow(row) && r.next.Stations[r.index[row.id]].Place == nil {
 			unplaced++
 		}
@@ -103,29 +115,44 @@ func (r *revision) plan(in *Input) (*Plan, []stationRow, error) {
 
 var (
 	serialNumber  = regexp.MustCompile(`^\d{1,4}$`)
+	roundedCode   = regexp.MustCompile(`^\d(?:\.\d+[eE]\+?|[eE]\+)\d+$`)
+	villagesApart = regexp.MustCompile(`\p{Han}(?:村|社区)\s+\p{Han}+(?:村|社区)$`)
 	townshipSheet = regexp.MustCompile(`^\p{Han}{1,8}(镇|乡|街道|苏木)$`)
 )
 
 // read fills in what a row says.
-func (r *revision) read(in *Input, cells sheet.Row, row *stationRow) (err error) {
-	cell := func(column string) string {
-		if text := strings.TrimSpace(cells.Cells[column]); !sheet.Empty(text) {
-			return text
-		}
-		return ""
-	}
+func (r *revision) read(in *Input, above *levels, cells sheet.Row, row *stationRow) (err error) {
+	cell := func(column string) string { return cellOf(cells, column) }
 	s := &row.says
 	s.ID, s.Name, s.Township = alerts.StationID(strings.TrimSuffix(squeezed(cell(colID)), ".0")), cell(colName), r.township(cell(colTownship))
 	if _, has := cells.Cells[colTownship]; !has && townshipSheet.MatchString(cells.Sheet) {
 		s.Township = r.township(cells.Sheet)
 	}
 	row.Name, row.Where = s.Name, s.Township
-	if slices.Contains(cells.Filled, colTownship) && s.Township != "" {
+	if roundedCode.MatchString(string(s.ID)) {
+		digits, err := sheet.Digits(string(s.ID))
+		if err != nil {
+			return alerts.Mistakef("编号 %.40s 被表格软件改成了科学计数法，后几位已丢失。请把这一列设为“文本”格式后重新输入，或者直接导入原来的 xlsx 文件。",
+				"the spreadsheet has rounded the code %.40s; format that column as text and type it again, or give the original xlsx file", s.ID)
+		}
+		s.ID = alerts.StationID(digits)
+	}
+	if r.skipLevel(above, cells, row) {
+		return nil
+	}
+	if township := above.townshipOf(cells, string(s.ID)); township != "" {
+		s.Township = township
+		row.note("乡镇没有写，按上方的“%s”算。", "the township is %s, which is listed above", township)
+	} else if slices.Contains(cells.Filled, colTownship) && s.Township != "" {
 		row.note("乡镇没有写，按上一行算。", "the township is that of the row above")
 	}
 	k, known := r.index[s.ID]
 	if serialNumber.MatchString(string(s.ID)) && (!known || villageStem(r.before[k].Name) != villageStem(s.Name)) {
-		s.ID, known = "", false // 1, 2, 3 number the rows
+		row.note("编号 %s 像是序号，没有采用。", "the id %s looks like a row number, and is not used", s.ID)
+		s.ID, known = "", false
+	}
+	if name := sheet.Narrow(s.Name); !r.hasName(s.Name) && (severalNames.MatchString(name) || villagesApart.MatchString(name)) {
+		return alerts.Mistakef("名称一格里有不止一个村。请改成一村一行。", "the cell has more than one name; give each village a row")
 	}
 	if !known || s.Name != r.before[k].Name {
 		if s.Name, err = sheet.Name(s.Name); err != nil {
@@ -135,9 +162,17 @@ func (r *revision) read(in *Input, cells sheet.Row, row *stationRow) (err error)
 	if s.Kind, err = kindOf(cell(colKind), in.Words); err != nil {
 		return err
 	}
+	return row.readPlace(in, cells)
+}
+
+func (row *stationRow) readPlace(in *Input, cells sheet.Row) error {
+	cell := func(column string) string { return cellOf(cells, column) }
 	text := cmp.Or(strings.Trim(cell(colLon)+","+cell(colLat), ","), cell(colPlace))
 	if text == "" {
 		return nil
+	}
+	if both := cell(colPlace); both != "" && squeezed(both) != squeezed(text) {
+		row.note("位置按“经度”和“纬度”算，“%.40s”没有采用。", "the place is taken from longitude and latitude, so %.40q is not used", both)
 	}
 	if from := cell(colDatum); from != "" && sheet.Datum(from) == "" {
 		return alerts.Mistakef("不认识坐标来源“%.40s”：请写高德、腾讯、百度或 GPS。", "the datum %.40q is not known: write gcj02, bd09 or wgs84", from)
@@ -147,7 +182,8 @@ func (r *revision) read(in *Input, cells sheet.Row, row *stationRow) (err error)
 			"the place is read as %.40[1]s, as this row's datum says, and not as %[2]s, which you chose; if it is %[2]s, write that in the cell, or it will be hundreds of metres off", cell(colDatum), datumWords[chosen])}
 	}
 	at, swapped, err := readPlace(text, cmp.Or(cell(colDatum), in.Choices.Datum))
-	if s.Place = &at; swapped {
+	row.says.Place = &at
+	if swapped {
 		row.note("经度和纬度写反了，已对调。", "longitude and latitude were swapped, and are read the other way round")
 	}
 	return err
@@ -226,6 +262,10 @@ func (r *revision) putRow(row *stationRow) bool {
 	s, was := row.says, alerts.ListedStation{}
 	if row.match >= 0 {
 		was = r.before[row.match]
+		row.checkStamp(was)
+		if row.Outcome == api.RowSkipped {
+			return false
+		}
 		if s.ID != was.ID && s.Name != was.Name {
 			row.note("就是已有的“%s”，名称不改。", "it is %s, which keeps its name", was.Name)
 			s.Name = was.Name
@@ -250,7 +290,7 @@ func (r *revision) putRow(row *stationRow) bool {
 	case row.match < 0:
 		row.Outcome, row.Changes = api.RowAdded, []alerts.Text{alerts.Textf("%s，位置 %.5f, %.5f", "%s at %.5f, %.5f", s.Kind.Name(), s.Place.Lon, s.Place.Lat)}
 	case was.Equal(s):
-		row.Outcome = api.RowSame
+		row.Outcome, row.Losses = api.RowSame, nil
 	default:
 		row.Outcome, row.Changes = api.RowChanged, was.ChangesTo(s)
 		if villageStem(was.Name) != villageStem(s.Name) {

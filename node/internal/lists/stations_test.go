@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -30,11 +31,11 @@ func revising(all []alerts.ListedStation) *revision {
 }
 
 func (r *revision) previewOf(file []byte, datum string) (*api.ListPreview, error) {
-	kind := Kind{Columns: stationColumns(), Plan: func(in *Input) (*Plan, error) {
-		plan, _, err := r.plan(in)
+	kind := Kind{Columns: stationColumns(), Plan: func(ctx context.Context, in *Input) (*Plan, error) {
+		plan, _, err := r.plan(ctx, in)
 		return plan, err
 	}}
-	c, err := kind.check(new(reader), alerts.Subject{}, file, api.ListChoices{Datum: datum}, glossary{})
+	c, err := kind.check(context.Background(), new(reader), alerts.Subject{}, file, api.ListChoices{Datum: datum}, glossary{})
 	if err != nil {
 		return nil, err
 	}
@@ -227,5 +228,30 @@ func TestARowsDatumThatOverrulesTheChoiceIsPointedOut(t *testing.T) {
 	wantWarnings(t, head, "gcj02", [][2]string{{"韩村镇,辛屯村站,116.506,39.321,GPS", "改成“高德”"}})
 	if word := stationTable(twoVillages()).Rows[0][6]; word != "GPS" {
 		t.Errorf("the export says %v, which the screen does not offer", word)
+	}
+}
+
+func TestOnlyVillagesBecomeVillages(t *testing.T) {
+	for file, want := range map[string]struct{ added, says string }{
+		"区划代码,名称\n139901000000,联合县\n139901103000,柳河镇\n139901104000,青河乡\n139901103201,柳林村\n139901104201,刘家镇\n139901105201,杏园村": {
+			"柳河镇/柳林村 青河乡/刘家镇 /杏园村", "柳河镇 skipped #这是乡镇"},
+		"名称\n柳河镇\n柳林村\n城关街道办事处\n杏园社区":                     {"柳河镇/柳林村 城关街道/杏园社区", "按上方的“柳河镇”算"},
+		"乡镇,名称,类型\n柳河镇,柳河镇,乡镇中心\n柳河镇,刘家镇,":                {"柳河镇/柳河镇 柳河镇/刘家镇", ""},
+		"乡镇,村名\n联合镇,柳林村、杏园村\n联合镇,前村 后村":                   {"", "不止一个村"},
+		"区划代码,村名\n1.39901E+11,柳林村\n1.39901103202E+11,杏园村": {"/杏园村", "科学计数法"},
+		"村名,经度,纬度,坐标\n柳林村,116.51,39.33,116.6 39.4":        {"/柳林村", "“116.6 39.4”没有采用"},
+	} {
+		r := revising(twoVillages())
+		p, err := r.previewOf([]byte(file), "wgs84")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var added []string
+		for _, s := range r.next.Stations[len(r.before):] {
+			added = append(added, s.Township+"/"+s.Name)
+		}
+		if strings.Join(added, " ") != want.added || !strings.Contains(told(p), want.says) {
+			t.Errorf("added %q, want %+v\n%s", added, want, told(p))
+		}
 	}
 }

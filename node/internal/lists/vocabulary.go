@@ -48,6 +48,8 @@ const groupTitles = "小组 组长 组员 组组长 组副组长 组组员 组�
 // politicalStatus is what offices write under 身份 that says nothing about anybody's work.
 var politicalStatus = []string{"党员", "中共党员", "预备党员", "中共预备党员", "团员", "共青团员"}
 
+var politicalStatusUnused = alerts.Textf("党员、团员、群众等政治面貌不登记。", "political status, such as party membership, is not stored")
+
 // vocabulary is what a list of people may name.
 type vocabulary struct {
 	rules         *alerts.Rules
@@ -61,21 +63,7 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 	v := &vocabulary{
 		rules: rules, territory: territory, homes: newPlaces(homes), roles: map[string]string{}, skills: map[string]string{}, titles: map[string]string{},
 	}
-	var areas []place
-	for k := range territory.Areas {
-		a := &territory.Areas[k]
-		p := place{id: a.ID, name: a.Name}
-		if a.Kind == alerts.AreaStreet && territory.VillageAround(a) != nil { // every village has a 东街
-			p.name = territory.VillageAround(a).Name + territory.StreetName(a)
-		}
-		for _, outer := range append(territory.Enclosing(a), a) {
-			if outer.Kind == alerts.AreaTownship {
-				p.township = outer.Name
-			}
-		}
-		areas = append(areas, p)
-	}
-	v.areas = newPlaces(areas)
+	v.areas = areasOf(territory)
 	for _, role := range slices.Backward(rules.KnownRoles()) { // a shipped role keeps its name
 		name := rules.RoleName(role)
 		for _, word := range append([]string{string(role), name.Zh, name.En}, otherRoleNames[role]...) {
@@ -93,6 +81,7 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 			v.titles[title] = string(role)
 		}
 	}
+	v.addPartsOfNames()
 	for role, row := range rules.Roles {
 		if group, is := strings.CutSuffix(row.Name.Zh, "组"); is {
 			for title := range strings.FieldsSeq(groupTitles) {
@@ -102,6 +91,21 @@ func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []pla
 	}
 	v.homes.gone = "已删除的村庄站点" // names of places are Chinese in every language
 	return v
+}
+
+// addPartsOfNames makes 帮大姐 a name of the role 帮大哥、帮大姐, unless it can mean another.
+func (v *vocabulary) addPartsOfNames() {
+	roles := map[string][]alerts.Role{}
+	for role, row := range v.rules.Roles {
+		for part := range strings.SplitSeq(wordKey(row.Name.Zh), "、") {
+			roles[part] = append(roles[part], role)
+		}
+	}
+	for part, all := range roles {
+		if part != "" && len(all) == 1 && v.roles[part]+v.titles[part] == "" {
+			v.roles[part] = string(all[0])
+		}
+	}
 }
 
 func wordKey(word string) string { return strings.ReplaceAll(strings.ToLower(squeezed(word)), "_", "") }
@@ -132,6 +136,7 @@ func (v *vocabulary) offer(w *Words) {
 	}
 	w.Offer(colRoles, roles)
 	w.Offer(colSkills, skills)
+	w.Offer(colStatus, statusOptions())
 	w.Offer(colHome, coded(v.homes.all))
 	w.Offer(colArea, coded(v.areas.all))
 }

@@ -85,7 +85,7 @@ func (e *editor) apply(edit api.RuleEdit) error {
 		}
 		return nil
 	case there || !alerts.Role(edit.Row).WellFormed() || edit.Section == roles && alerts.Role(edit.Row).Valid():
-		return alerts.Mistakef("新增的这一项已经有了，或编号不能用", "the id %q is taken, or is not written in small letters, digits and _", edit.Row)
+		return alerts.Mistakef("编号“%.40s”已经有了，或不能用", "the id %q is taken, or is not written in small letters, digits and _", edit.Row)
 	}
 	return e.add(path, edit)
 }
@@ -202,7 +202,7 @@ func (e *editor) add(path []any, edit api.RuleEdit) error {
 		return nil
 	}
 	if e.doc.Value(categories, edit.From) == nil {
-		return alerts.Mistakef("要复制的类别已不存在", "there is no category %q to copy", edit.From)
+		return alerts.Mistakef("要复制的类别“%.40s”已不存在", "there is no category %q to copy", edit.From)
 	}
 	e.doc.Copy(edit.From, edit.Row, categories)
 	e.doc.Set(name, within(path, "name")...)

@@ -208,3 +208,15 @@ func TestAnExportChangesNothingAndAnOlderOneIsNamed(t *testing.T) {
 		t.Error("the text is not based on the version in force")
 	}
 }
+
+// JSON's null was read as 0, which drew the border to the equator.
+func TestOnlyAnAltitudeMayBeNull(t *testing.T) {
+	with := func(point string) []byte {
+		return []byte(`{"type":"FeatureCollection","features":[{"type":"Feature","properties":{"XZQMC":"柳林村"},"geometry":{"type":"Polygon",` +
+			`"coordinates":[[[116.53,39.34],` + point + `,[116.535,39.345],[116.53,39.345],[116.53,39.34]]]}}]}`)
+	}
+	for _, point := range []string{"[null,39.34]", "[116.535, null]", "null"} {
+		says(t, previewOf(t, County{}, with(point), guessed).Mistakes, "“柳林村”：它的坐标不是")
+	}
+	saved(t, previewOf(t, County{}, with("[116.535,39.34,null]"), guessed))
+}

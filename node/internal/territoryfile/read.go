@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -39,9 +40,16 @@ func (f *feature) isPolygon() bool {
 	return f.Geometry != nil && strings.HasSuffix(f.Geometry.Type, "Polygon")
 }
 
+// nullCoordinate matches a null anywhere but in the place of an altitude. It would be decoded as 0.
+var nullCoordinate = regexp.MustCompile(`(?:\[|\[[^\[\],]*,|\]\s*,)\s*null`)
+
 // coordinates decodes the geometry's numbers, which map services give as text.
 func (f *feature) coordinates(into any) error {
-	return json.Unmarshal(bytes.ReplaceAll(f.Geometry.Coordinates, []byte(`"`), nil), into)
+	numbers := bytes.ReplaceAll(f.Geometry.Coordinates, []byte(`"`), nil)
+	if bytes.Contains(numbers, []byte("null")) && nullCoordinate.Match(numbers) {
+		return errors.New("a coordinate is null")
+	}
+	return json.Unmarshal(numbers, into)
 }
 
 // entry is an area as the file has it: ID is its code, if any, and Parent a code or a name.
@@ -244,7 +252,7 @@ func (e *entry) readShape(f *feature, datum alerts.Datum) (err error) {
 		return alerts.Mistakef("它的图形不是一个面，请重画", "its geometry is no area: give a Polygon, or a Point and a radius")
 	}
 	if f.coordinates(into) != nil {
-		return alerts.Mistakef("它的坐标不是成对的经纬度数字，请重新导出", "its coordinates are not the [longitude, latitude] numbers of a %s", f.Geometry.Type)
+		return alerts.Mistakef("它的坐标不是成对的经纬度数字，请重新导出", "its coordinates are not pairs of numbers, [longitude, latitude]; export it again")
 	}
 	for _, rings := range polygons {
 		polygon := make([][]alerts.Point, len(rings))

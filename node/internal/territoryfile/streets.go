@@ -9,6 +9,13 @@ import (
 // A street of which only the name is known has no position of its own. A file of borders neither moves nor removes it, as long
 // as its grid stays.
 
+// NamedStreet returns such a street in an area that has a position.
+func NamedStreet(id, name string, in *alerts.Area) alerts.Area {
+	const radius = 50 // metres; see alerts.Area.OnlyNamed
+	at, _ := inner(in)
+	return alerts.Area{ID: id, Name: name, Kind: alerts.AreaStreet, Parent: in.ID, Centre: &at, Radius: radius}
+}
+
 // takeNamedStreets takes out those that the file does not have.
 func (m *merger) takeNamedStreets() (out []alerts.Area) {
 	m.next.Areas = slices.DeleteFunc(m.next.Areas, func(a alerts.Area) bool {

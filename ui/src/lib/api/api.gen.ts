@@ -5572,6 +5572,10 @@ export interface ListChoices {
    */
   accept?: boolean;
   /**
+   * add the preview's new_streets to the territory
+   */
+  add_streets?: boolean;
+  /**
    * the column that a header stands for; empty: ignore it. Remembered once the list is applied
    */
   columns?: {
@@ -5667,6 +5671,10 @@ export interface ListPreview {
    * required columns that no header stands for
    */
   missing?: string[];
+  /**
+   * streets of informants that the territory lacks, each after the name of its grid; add_streets adds them
+   */
+  new_streets?: string[];
   /**
    * about the whole file: skipped lines and sheets, assumptions
    */

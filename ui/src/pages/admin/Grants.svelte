@@ -36,6 +36,17 @@
     else delete g.area;
   }
 
+  /** A role has a grant for each of its areas, and the last one offers more. An informant has streets instead. */
+  const offersMore = (g: Grant, k: number): boolean =>
+    Boolean(g.area) && !['admin', 'informant'].includes(g.role) && !grants.slice(k + 1).some((later) => later.role === g.role);
+  const otherAreas = (g: Grant): typeof areas => areas.filter((a) => !grants.some((held) => held.role === g.role && held.area === a.id));
+
+  function addArea(g: Grant, choice: HTMLSelectElement): void {
+    const area = choice.value;
+    choice.value = '';
+    grants = grants.flatMap((held) => (held === g ? [g, { ...g, area }] : [held]));
+  }
+
   const shown = (at: string | undefined, end: boolean): string => (at ? dayOf(Date.parse(at) - (end ? 1 : 0)) : '');
 </script>
 
@@ -63,6 +74,12 @@
       <label><span>{say('grant.from')}</span><input type="date" value={shown(g.from, false)} onchange={(e) => set(g, 'from', e.currentTarget.value)} /></label>
       <label><span>{say('grant.until')}</span><input type="date" value={shown(g.until, true)} onchange={(e) => set(g, 'until', e.currentTarget.value)} /></label>
       <button type="button" class="plain" disabled={grants.length === 1} aria-label={say('grant.remove', { role: roleName(g.role) })} onclick={() => (grants = grants.filter((x) => x !== g))}>✕</button>
+      {#if offersMore(g, k)}
+        <select class="another" aria-label={say('grant.village')} onchange={(e) => addArea(g, e.currentTarget)}>
+          <option value="">{say('grant.village')}</option>
+          {#each otherAreas(g) as a (a.id)}<option value={a.id}>{a.name}</option>{/each}
+        </select>
+      {/if}
     </div>
   {/each}
   <button type="button" onclick={() => (grants = [...grants, { role: 'volunteer' }])}>{say('grant.add')}</button>
@@ -70,8 +87,11 @@
 </fieldset>
 
 <style>
-  button:last-child {
+  .grant button {
     grid-column: -2;
+  }
+  .another {
+    grid-column: 1 / span 2;
   }
   fieldset,
   .grant input {

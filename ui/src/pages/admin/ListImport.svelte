@@ -60,7 +60,7 @@
         {say(finished ? 'list.choose.next' : list.file ? 'list.choose.again' : 'list.choose')}
         <input
           type="file"
-          accept=".xlsx,.xlsm,.xls,.et,.csv,.tsv,.txt"
+          accept=".xlsx,.xlsm,.xls,.xlsb,.et,.ods,.csv,.tsv,.txt"
           onchange={(e) => {
             void list.choose([...(e.currentTarget.files ?? [])]);
             e.currentTarget.value = ''; // or the same file, corrected, would be no change

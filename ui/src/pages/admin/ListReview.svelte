@@ -8,6 +8,8 @@
   const { list, preview, kind, apply }: { list: OpenList; preview: ListPreview; kind: string; apply: () => void } = $props();
 
   const notesShown = 4;
+  const streetsShown = 12;
+  const streets = $derived(preview.new_streets ?? []);
   const { added, changed, losing, wrong } = $derived(preview.counts);
   /** An unknown skill is asked about too, but makes no row wrong. */
   const asking = $derived(preview.questions.some((q) => q.column !== 'skills'));
@@ -31,6 +33,18 @@
       <summary>{say('list.notes.rest', { n: preview.notes.length - notesShown })}</summary>
       {@render notes(preview.notes.slice(notesShown))}
     </details>
+  {/if}
+  {#if streets.length}
+    <div>
+      <label class="choice">
+        <input type="checkbox" checked={list.addStreets} onchange={(e) => list.setAddStreets(e.currentTarget.checked)} />
+        {say('list.streets.add', { n: streets.length })}
+      </label>
+      <details open={streets.length <= streetsShown}>
+        <summary>{say('list.streets.check')}</summary>
+        <p class="quiet">{streets.join(say('list.comma'))}</p>
+      </details>
+    </div>
   {/if}
   <ListRows rows={preview.rows} {kind} />
   <div class="confirm">

@@ -50,6 +50,8 @@ export class OpenList {
   refusal = $state.raw<() => string>();
   accept = $state(false);
   skipWrong = $state(false);
+  /** Holds for one file: the next may name other streets. */
+  addStreets = $state(false);
   run = $state.raw<Run>();
 
   #extra: ListChoices = {};
@@ -123,6 +125,11 @@ export class OpenList {
 
   setForAll(column: string, value: string): void {
     this.#answer({ for_all: Object.fromEntries(Object.entries({ ...this.answers.for_all, [column]: value }).filter(([, v]) => v)) });
+  }
+
+  setAddStreets(add: boolean): void {
+    this.addStreets = add;
+    void this.check();
   }
 
   /** Sets the choices that the kind of list adds, and brings an open preview up to date. */
@@ -207,13 +214,13 @@ export class OpenList {
     this.#outdate();
     this.file = this.preview = this.run = this.trouble = this.refusal = undefined;
     this.carriedFrom = this.interrupted = '';
-    [this.askedHeaders, this.askedWords, this.checking] = [[], [], false];
+    [this.askedHeaders, this.askedWords, this.checking, this.addStreets] = [[], [], false, false];
   }
 
   /** Wrong rows are always skipped here, so that agreeing to it needs no further check; ready asks for her consent. */
   #form(file: File, more: ListChoices = {}): FormData {
     const form = new FormData();
-    form.append('choices', JSON.stringify({ ...this.#extra, ...this.answers, skip_wrong: true, ...more }));
+    form.append('choices', JSON.stringify({ ...this.#extra, ...this.answers, ...(this.addStreets && { add_streets: true }), skip_wrong: true, ...more }));
     form.append('file', file);
     return form;
   }

@@ -37,6 +37,7 @@ export const enPeople = {
   'grant.area': 'Area',
   'grant.from': 'From (optional)',
   'grant.until': 'Until (optional)',
+  'grant.village': 'Add another village',
   'grant.add': 'Another role',
   'grant.remove': 'Remove {role}',
 

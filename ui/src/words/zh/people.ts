@@ -37,6 +37,7 @@ export const zhPeople = {
   'grant.area': '范围',
   'grant.from': '从（可不填）',
   'grant.until': '到（可不填）',
+  'grant.village': '再加一个村',
   'grant.add': '再加一个角色',
   'grant.remove': '去掉{role}',
 
