@@ -27,20 +27,21 @@ type CategoryView struct {
 	PoliceOnly bool                           `json:"police_only" doc:"calls only police and dispatchers, until a dispatcher widens the alarm"`
 	Wakes      []alerts.Role                  `json:"wakes"`
 
-	Level    alerts.Level          `json:"level" doc:"level that handles it"`
-	Handles  []alerts.Role         `json:"handles,omitempty" doc:"roles, besides dispatchers, that may report, do the steps and return it; absent: all that the moves allow"`
-	Sends    []alerts.Role         `json:"sends" doc:"a person needs one of these roles to be assigned"`
-	Asks     []alerts.Question     `json:"asks,omitempty" doc:"guided questions"`
-	Codes    []alerts.Outcome      `json:"codes,omitempty" doc:"allowed outcomes; absent: any"`
-	Evidence []alerts.EvidenceKind `json:"evidence,omitempty" doc:"evidence required to resolve it"`
-	Steps    []alerts.StepRow      `json:"steps,omitempty" doc:"steps of the work"`
-	Books    bool                  `json:"books,omitempty" doc:"residents can book it at a kiosk, with a requested time"`
-	Streets  bool                  `json:"streets,omitempty" doc:"the informants of the street that a place names are asked first"`
-	Village  bool                  `json:"village,omitempty" doc:"people of its own village read what was reported and may settle it, unless an answer in post leaves it to a police post"`
-	Card     CardText              `json:"card" doc:"clue card, unless a dispatcher changes it"`
-	CardEn   CardText              `json:"card_en" doc:"the same in English"`
-	Test     bool                  `json:"test,omitempty" doc:"a communication test: always a drill, raised by dispatchers, closed automatically"`
-	Nearby   []alerts.NearbyKind   `json:"nearby,omitempty" enum:"hydrant,pond,aed" doc:"kinds of landmark that its incidents show; see GET /v1/incidents/{id}/nearby"`
+	Level     alerts.Level          `json:"level" doc:"level that handles it"`
+	Handles   []alerts.Role         `json:"handles,omitempty" doc:"roles, besides dispatchers, that may report, do the steps and return it; absent: all that the moves allow"`
+	Sends     []alerts.Role         `json:"sends" doc:"a person needs one of these roles to be assigned"`
+	Asks      []alerts.Question     `json:"asks,omitempty" doc:"guided questions"`
+	Codes     []alerts.Outcome      `json:"codes,omitempty" doc:"allowed outcomes; absent: any"`
+	Evidence  []alerts.EvidenceKind `json:"evidence,omitempty" doc:"evidence required to resolve it"`
+	Steps     []alerts.StepRow      `json:"steps,omitempty" doc:"steps of the work"`
+	Books     bool                  `json:"books,omitempty" doc:"residents can book it at a kiosk, with a requested time"`
+	Streets   bool                  `json:"streets,omitempty" doc:"the informants of the street that a place names are asked first"`
+	Villagers []alerts.Role         `json:"villagers,omitempty" doc:"with village: the roles that may settle it"`
+	Village   bool                  `json:"village,omitempty" doc:"people of its own village read what was reported and may settle it, unless an answer in post leaves it to a police post"`
+	Card      CardText              `json:"card" doc:"clue card, unless a dispatcher changes it"`
+	CardEn    CardText              `json:"card_en" doc:"the same in English"`
+	Test      bool                  `json:"test,omitempty" doc:"a communication test: always a drill, raised by dispatchers, closed automatically"`
+	Nearby    []alerts.NearbyKind   `json:"nearby,omitempty" enum:"hydrant,pond,aed" doc:"kinds of landmark that its incidents show; see GET /v1/incidents/{id}/nearby"`
 
 	ReviewedBy []alerts.Role `json:"reviewed_by,omitempty" doc:"roles that review it in their own village; see GET /v1/reviews"`
 

@@ -207,12 +207,16 @@ export class OwnCounty {
     await this.#trust();
     await this.#certify(first);
     await this.begin(first);
-    for (const station of others) {
-      const token = (await call(hive, ['token', '--dir', join(this.#dir, first), '--station', station])).stdout.trim().split('\n').pop();
-      await call(hive, ['join', token, ...this.#flags(station)]);
-      if (!this.#unnamed.includes(station)) await this.#certify(station);
-      await this.begin(station);
-    }
+    for (const station of others) await this.join(station);
+  }
+
+  /** Gives a station of the county's list its box. */
+  async join(station) {
+    if (!this.stations.includes(station)) this.stations = [...this.stations, station];
+    const token = (await call(hive, ['token', '--dir', join(this.#dir, this.stations[0]), '--station', station])).stdout.trim().split('\n').pop();
+    await call(hive, ['join', token, ...this.#flags(station)]);
+    if (!this.#unnamed.includes(station)) await this.#certify(station);
+    await this.begin(station);
   }
 
   /** Installs the county's root certificate as an office PC's user would. */

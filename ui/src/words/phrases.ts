@@ -48,7 +48,8 @@ export function placeWords(place: Place | undefined, gridName: (id: string) => s
   if (!place) return say('geo.unknown');
   const words = place.words ?? '';
   const grid = place.grid ? gridWords(place.grid, gridName) : '';
-  const own = [words.includes(grid) && !isMissing(words) ? '' : grid, isMissing(words) ? '' : words].filter(Boolean).join(' ');
+  const named = words.includes(grid) || (words.length > 1 && grid.startsWith(words)); // the village alone, if the report gave no place
+  const own = [named && !isMissing(words) ? '' : grid, isMissing(words) ? '' : words].filter(Boolean).join(' ');
   return own || (pointOf(place) ? '' : say('geo.unknown'));
 }
 

@@ -3108,6 +3108,10 @@ export interface CategoryView {
    * people of its own village read what was reported and may settle it, unless an answer in post leaves it to a police post
    */
   village?: boolean;
+  /**
+   * with village: the roles that may settle it
+   */
+  villagers?: string[];
   wakes: string[];
   /**
    * number of responders wanted

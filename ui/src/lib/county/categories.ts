@@ -8,9 +8,13 @@ export const offered = (all: Category[]): Category[] => all.filter((c) => c.id !
 export const villageReads = (c: Category | undefined, answers: Record<string, string>): boolean =>
   Boolean(c?.village) && (c?.asks ?? []).every((q) => !q.post?.length || Boolean(answers[q.id] && !q.post.includes(answers[q.id] ?? '')));
 
+/** Whether an answer keeps a small matter from its village. */
+export const bypassesVillage = (c: Category | undefined, answers: Record<string, string>): boolean =>
+  Boolean(c?.village && !c.alarm && c.asks?.some((q) => q.post?.includes(answers[q.id] ?? '')));
+
 /** Whether it is still open who is told first. Sent now, a small matter would bypass its village without anybody having asked for that. */
 export const isUnrouted = (c: Category | undefined, answers: Record<string, string>): boolean =>
-  Boolean(c?.village && !c.alarm) && !villageReads(c, answers) && !c?.asks?.some((q) => q.post?.includes(answers[q.id] ?? ''));
+  Boolean(c?.village && !c.alarm) && !villageReads(c, answers) && !bypassesVillage(c, answers);
 
 /** The hint on who will read a report. The desk may send somebody of the village to a small matter that was kept from it. */
 export function readersHint(c: Category | undefined, answers: Record<string, string>): Key {

@@ -19,6 +19,7 @@ import type {
   StationInfo,
   Unit,
 } from '../api/api';
+import { withVillage } from '../geo/gridat';
 import { BaseMap } from '../geo/basemap.svelte';
 import { Batch } from '../time/batch';
 import { isClosed } from '../incident/closed';
@@ -89,7 +90,7 @@ export class County {
   skills = $state<Coded[]>([]);
   moves = $state.raw<Move[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
-  readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, g.name])));
+  readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, withVillage(g)])));
   /** Whether rules and stations are there: then the page's first view waits for nothing more. */
   readonly known = $derived(this.categories.length > 0 && this.stations.length > 0);
   readonly people = new People();

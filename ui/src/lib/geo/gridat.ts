@@ -25,3 +25,6 @@ export function gridAt(p: Point, { grids, outlines }: Grids): Grid | undefined {
   const within = (radii: number, among: Grid[]): Grid | undefined => nearest(p, among.filter((g) => distance(p, g.place) <= radii * g.radius))?.thing;
   return grids.find((g) => g.id === outline?.id) ?? within(1, grids.filter((g) => !drawn.some((o) => o.id === g.id))) ?? within(landsAround, grids);
 }
+
+/** A grid's name that begins with its village: every village has a 第一网格. */
+export const withVillage = ({ name, village = '' }: Pick<Grid, 'name' | 'village'>): string => (name.startsWith(village.replace(/(..)村$/, '$1')) ? name : village + name);

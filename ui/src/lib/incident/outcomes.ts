@@ -17,7 +17,7 @@ export interface Way {
 }
 
 /** A step after the undone ones that must precede it. */
-function chain(i: Shown, c: Category | undefined, row: Row): Row[] {
+function chain(i: Pick<Shown, 'steps'>, c: Category | undefined, row: Row): Row[] {
   const before = c?.steps?.find((s) => s.id === row.after);
   return before && !isDone(i, before) ? [...chain(i, c, before), row] : [row];
 }
@@ -36,11 +36,11 @@ function implied(row: Row, needs: readonly string[]): Stepped | undefined {
   return other || row.dated || row.evidence?.length ? undefined : stepped(row, result);
 }
 
-const stepsTo = (code: string, i: Shown, c: Category | undefined): Row[] => [...new Set(missingSteps(i, c, code).flatMap((row) => chain(i, c, row)))];
+const stepsTo = (code: string, i: Pick<Shown, 'steps'>, c: Category | undefined): Row[] => [...new Set(missingSteps(i, c, code).flatMap((row) => chain(i, c, row)))];
 
 const needsOf = (code: string, c: Category | undefined): string[] => c?.codes?.find((k) => k.id === code)?.needs ?? [];
 
-export function wayTo(code: string, i: Shown, c: Category | undefined, roles: Roles): Way {
+export function wayTo(code: string, i: Pick<Shown, 'steps'>, c: Category | undefined, roles: Roles): Way {
   const rows = stepsTo(code, i, c);
   const barred = rows.filter((row) => !isAllowedFor(row, roles)).pop();
   if (barred) return { along: [], barred };

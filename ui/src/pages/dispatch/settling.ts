@@ -12,12 +12,14 @@ export type Stuck = 'nobody' | 'overdue' | 'claimed';
 /** A station resolves what the village has settled within so many ms; later it is left to a desk. */
 const resolvedWithin = 30_000;
 
-/** Tells whether anybody in the register is asked to take a matter: the same people as in alerts.toldVillage. */
+/** Tells whether anybody in the register is asked to take a matter: the same people as in alerts/whose.go. */
 export function reachOf(people: Pick<People, 'rolesAt'>): (i: Shown) => boolean {
   return (i) => {
-    const [atHome, inGrid] = [i.station ? people.rolesAt('home', i.station) : [], i.place.grid ? people.rolesAt('grid', i.place.grid) : []];
-    if (!atHome || !inGrid) return true; // not loaded yet
-    return (i.turns ?? []).some((t) => t.person ?? t.street ?? t.roles.some((r) => atHome.includes(r) || inGrid.includes(r)));
+    const found = factsOf(i).filter((l) => l.kind === 'village_found').pop()?.body;
+    const homes = [i.station ?? [], (found?.['homes'] as string[] | undefined) ?? []].flat();
+    const staff = [...homes.map((home) => people.rolesAt('home', home)), i.place.grid ? people.rolesAt('grid', i.place.grid) : []];
+    // Roles that are not loaded yet count as present.
+    return (i.turns ?? []).some((t) => t.person ?? t.street ?? t.roles.some((r) => staff.some((roles) => roles?.includes(r) ?? true)));
   };
 }
 

@@ -4,6 +4,7 @@
   import { clock } from '../../lib/time/clock.svelte';
   import { dangerNote } from '../../lib/talk/redbutton';
   import Photo from '../../parts/Photo.svelte';
+  import Written from '../../parts/Written.svelte';
   import { lastSeenWords } from '../../words/lastseen';
   import { wayWords } from '../../words/phrases';
   import { arrivalWords } from '../../words/positions';
@@ -32,6 +33,7 @@
   {#if !r.conversation?.messages?.length && taken.some((b) => b.kind === 'asked' || (b.kind === 'note' && b.words !== dangerNote))}<p class="fine" role="status">{say('kiosk.add.sent')}</p>{/if}
   {#if r.sent.some((b) => b.kind === 'caller_given') && !r.conversation?.may_ring}<p class="fine" role="status">{say('kiosk.callback.done')}</p>{/if}
 {/if}
+{#if i?.mine?.note}<div><p><span class="quiet">{say('receipt.own')}</span> <Written text={i.mine.note} /></p></div>{/if}
 {#each r.called as c (c.service)}<p>{say('kiosk.called.done', { service: c.service })}{c.number ? ` · ${say('kiosk.called.as', { number: c.number })}` : ''}</p>{/each}
 {#if people.length}
   <ul>

@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isUnrouted, placeHint, readersHint } from '../../lib/county/categories';
+  import { isUnrouted, bypassesVillage, placeHint, readersHint } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { streetsOnPhone } from '../../lib/geo/streets';
   import { Draft, saveDraft } from '../../lib/outbox/draft.svelte';
@@ -50,7 +50,7 @@
   /** Files follow the report as its first message, which whoever takes it in hand can open. */
   async function enclose(raised: Promise<Item>, picture: Blob | undefined, speech: Blob | undefined): Promise<void> {
     const item = await raised;
-    await desk.do(item.incident ?? incidentOf(item.id), { kind: 'messaged', ...(picture ? { photo: photoPlaceholder } : {}), ...(speech ? { voice: voicePlaceholder } : {}) }, picture, speech);
+    await desk.do(incidentOf(item.id), { kind: 'messaged', ...(picture ? { photo: photoPlaceholder } : {}), ...(speech ? { voice: voicePlaceholder } : {}) }, picture, speech);
   }
 
   /** The input goes along, above all the tick for a silent report. Answers belong to their category. */
@@ -107,6 +107,7 @@
         {/if}
       {/if}
     </FirstAnswers>
+    {#if bypassesVillage(category, form.answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
     {#if !isUnrouted(category, form.answers)}<button type="submit" class="act">{say('kiosk.confirm.send')}</button>{/if}
   </form>
 </Sheet>

@@ -108,7 +108,8 @@ function everyday(i: Shown | undefined, category: Category | undefined, now: num
   if (i && isOver(i)) return { title: endWords(i.goes_on?.status ?? i.status, category?.codes?.find((c) => c.id === progress?.outcome)), more: progress?.written ? say('talk.written') : '' };
   const wish = i?.goes_on ? undefined : i?.mine?.wish;
   const [title, ...rest] = courseWords(i, progress, now);
-  const waits = say(isAppointment(category) ? 'book.waiting' : title ? 'talk.working' : i?.coming ? 'kiosk.taken' : 'kiosk.coming.office');
+  const untaken = progress?.village ? 'receipt.village' : 'kiosk.coming.office';
+  const waits = say(isAppointment(category) && !progress?.village ? 'book.waiting' : title ? 'talk.working' : i?.coming ? 'kiosk.taken' : untaken);
   const settled = title && (rest.length > 0 || !progress?.with?.length || comingVisit(ownConversation(i), now));
   const more = [...rest, settled ? '' : waits, wish ? say('book.wish', { time: wish.words || spanWords(wish.at, wish.until, now) }) : ''];
   return { title: title ?? say('book.receipt'), more: more.filter(Boolean).join(' · ') };

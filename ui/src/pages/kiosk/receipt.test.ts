@@ -88,7 +88,7 @@ it('tells the end of an alarm to the reporter of a merged report as well', () =>
 
 it('says that somebody has taken an everyday matter', () => {
   const more = (coming: number): string => headlineOf(open({ coming }), undefined, { ...fire, alarm: false }, false, now).more;
-  expect([more(0), more(1)]).toEqual(['已转工作人员办理', '已有人接手，正在办理']);
+  expect([more(0), more(1)]).toEqual(['已转乡镇工作人员办理', '已有人接手，正在办理']);
 });
 
 it('asks for the place in the first public question that takes words, if the rules have none for it', () => {

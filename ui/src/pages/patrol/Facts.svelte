@@ -28,6 +28,7 @@
 
   const { desk, incident: i, me, category } = $derived(task);
   const into = $derived(desk.county.incidents.get(i.merged_into ?? i.mine?.merged_into ?? ''));
+  const note = $derived(i.note ?? (i.mine?.raised ? i.mine.note : undefined));
   const lost = $derived(!task.matter && isUnderWay([i], me) && !isGood(desk.own.fix, clock.now));
   /** Whoever is sent on a round or a visit can look after other things on the way. */
   const visits = $derived(task.works && task.part.assigned && (isRoutine(i, me) || ['visit', 'inspection'].includes(i.category)));
@@ -49,7 +50,7 @@
     {#if i.village_only && !i.mine?.raised}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
     <WordsLost incident={i} {me} />
     {#if i.chase}<SayFound {task} />{/if}
-    {#if i.note && !task.matter && !task.searching}<p class="note"><Written text={i.note} /></p>{/if}
+    {#if note && !task.matter && !task.searching}<p class="note"><Written text={note} /></p>{/if}
   {/if}
   {#if task.matter && !answersProposal(i)}<MatterCard {task} />{/if}
   {#if !task.over}<News incident={i} />{/if}

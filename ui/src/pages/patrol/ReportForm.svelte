@@ -5,7 +5,7 @@
   import { asksLastSeen } from '../../lib/county/lastseen';
   import { formatVoice } from '../../lib/sound/voice';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
-  import { isUnrouted, placeHint, readersHint } from '../../lib/county/categories';
+  import { bypassesVillage, isUnrouted, placeHint, readersHint } from '../../lib/county/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
@@ -14,9 +14,12 @@
   import SentMark from '../../parts/SentMark.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { droppedWords } from '../../lib/outbox/dropped';
-  import { categoryWords, plainWords } from '../../words/phrases';
+  import { categoryWords, codeWords, plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import WayRow from '../../parts/WayRow.svelte';
+  import { agreed, sendUnlessUndone } from './closing.svelte';
+  import OwnReport from './OwnReport.svelte';
+  import { ownWork, type OwnWork } from './ownwork';
 
   // An alarm or a small matter reported by somebody enrolled, from where he stands. All fields are
   // optional; a photo and a voice message follow the report.
@@ -36,16 +39,27 @@
   const dropped = $derived(droppedWords(sent, desk.outbox.items));
   const category = $derived(desk.county.category(id));
   const home = $derived(desk.county.stationOf(desk.session.person?.home ?? desk.session.station));
+  const own = $derived(ownWork(category, answers, draft.value.note.trim(), desk.session.person?.roles ?? []));
+  let sending = false;
 
-  async function submit(e: SubmitEvent): Promise<void> {
-    e.preventDefault();
+  /** With work she takes the matter, and closes it if that says how. */
+  async function send(work?: OwnWork): Promise<void> {
+    if (sending) return;
+    sending = true;
     const [words, note] = [draft.value.words.trim(), draft.value.note.trim()];
     const place: Place = { ...(desk.here() ?? home?.place), ...(words ? { words } : {}) };
     // The draft may have been begun for another category.
-    const asked = Object.entries(newAnswers(answers)).filter(([id]) => category?.asks?.some((q) => q.id === id));
+    const asked = Object.entries(newAnswers(work?.answers ?? answers)).filter(([id]) => category?.asks?.some((q) => q.id === id));
     const item = desk.raise({ category: id, place, source: 'patrol', ...(note ? { note } : {}), answers: Object.fromEntries(asked) }, photo, voice);
     draft.sent(item);
-    sent = await item;
+    sent = await item.finally(() => (sending = false));
+    if (work) void desk.do(incidentOf(sent.id), { kind: 'accepted' });
+    if (work?.done) sendUnlessUndone(desk, incidentOf(sent.id), codeWords(category, work.done.code), work.done.actions);
+  }
+
+  function submit(e: SubmitEvent): void {
+    e.preventDefault();
+    if (!isUnrouted(category, answers)) void send();
   }
 </script>
 
@@ -54,17 +68,17 @@
     <p><SentMark item={sent} /></p>
     {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
     {#if after}<p><SentMark item={after} /></p>{/if}
-    <p>{say('phone.report.110')}</p>
+    {#if category?.village && !category.alarm && sent.state !== 'refused'}<OwnReport {desk} {sent} />{:else}<p>{say('phone.report.110')}</p>{/if}
     {#if raised?.chase?.witnessed}<WayRow {desk} incident={raised} reporter />{/if}
     {#if raised && asksLastSeen(raised) && !raised.last_seen}
       {#if asking}<LastSeenForm {desk} incident={raised} close={() => (asking = false)} />
       {:else}<button type="button" class="seen" onclick={() => (asking = true)}>{say('lastseen.ask')}</button>{/if}
     {/if}
-    <button type="button" class="act" onclick={close}>{say('app.close')}</button>
+    <button type="button" class="act close" onclick={close}>{say('app.close')}</button>
   </Dialog>
 {:else}
   <Dialog title={plainWords(category, id)} {close}>
-    <form onsubmit={(e) => void submit(e)}>
+    <form onsubmit={submit}>
       <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
       <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(category, answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
       <FirstAnswers {category} {answers} client={desk.client} />
@@ -74,7 +88,15 @@
         {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
       </div>
       <p class="quiet">{say('phone.report.110')}</p>
-      {#if !isUnrouted(category, answers)}<button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>{/if}
+      <div class="ends">
+        {#if bypassesVillage(category, answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
+        {#if own}
+          {@const work = own}
+          <button type="button" onclick={() => void send({ answers: work.answers })}>{say('village.take')}</button>
+          {#if work.done}<button type="button" onclick={() => void send(work)}>{say(work.done.code === agreed ? 'phone.report.agreed' : 'phone.report.done')}</button>{/if}
+        {/if}
+        {#if !isUnrouted(category, answers)}<button type="submit" class="act" data-first>{say('kiosk.confirm.send')}</button>{/if}
+      </div>
     </form>
   </Dialog>
 {/if}
@@ -91,11 +113,25 @@
     gap: 8px;
   }
   /* Within reach however long the form is. */
-  .act {
+  .ends,
+  .close {
     position: sticky;
     bottom: 0;
     z-index: 1;
     box-shadow: 0 12px 0 12px var(--ground);
+  }
+  .ends {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+    background: var(--ground);
+  }
+  .ends [type='button'] {
+    flex: 1 1 auto;
+    min-height: 56px;
+    padding: 0 8px;
+  }
+  .act {
     width: 100%;
     min-height: 64px;
   }

@@ -98,7 +98,7 @@ export const enKiosk = {
   'kiosk.onscene': '{n} on scene',
   'kiosk.coming.none': 'Telling people nearby',
   'kiosk.coming.police': 'Telling the police',
-  'kiosk.coming.office': 'Passed to the staff who deal with it',
+  'kiosk.coming.office': 'Passed to the township’s staff',
   'kiosk.taken': 'Somebody has taken it on',
   'kiosk.ended': 'The alarm has ended',
   'kiosk.ended.thanks': 'Thank you all',

@@ -42,6 +42,8 @@ export const enReceipt: Record<keyof typeof zhReceipt, string> = {
   'receipt.unseen': 'Not sure',
   'receipt.speak': 'Hold, speak',
   'receipt.spoken': 'The recording was sent to the police',
+  'receipt.village': 'The village has been told; nobody has taken it yet',
+  'receipt.own': 'You wrote:',
   'receipt.noted': 'All noted',
   'receipt.over': 'Closed',
   'receipt.more': 'More',

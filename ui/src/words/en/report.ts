@@ -7,6 +7,7 @@ export const enReport = {
   'report.village': 'In which village?',
   'report.village.unsaid': 'Village not given',
   'report.village.none': 'Choose (you can report without)',
+  'report.bypass': 'This goes to the township, and the village is not told. To change that, press ✕ above',
   'report.elsewhere': 'Somewhere else',
   'report.asbefore': 'As before',
   'report.where': 'Where',

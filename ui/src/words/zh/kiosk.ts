@@ -99,7 +99,7 @@ export const zhKiosk = {
   'kiosk.onscene': '{n} 人已到场',
   'kiosk.coming.none': '正在通知附近的人',
   'kiosk.coming.police': '正在通知民警',
-  'kiosk.coming.office': '已转工作人员办理',
+  'kiosk.coming.office': '已转乡镇工作人员办理',
   'kiosk.taken': '已有人接手，正在办理',
   'kiosk.ended': '报警已解除',
   'kiosk.ended.thanks': '谢谢大家',

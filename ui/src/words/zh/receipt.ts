@@ -41,6 +41,8 @@ export const zhReceipt = {
   'receipt.unseen': '没看清',
   'receipt.speak': '按住说话',
   'receipt.spoken': '录音已发给民警',
+  'receipt.village': '已告诉村里，等人来接',
+  'receipt.own': '您写的：',
   'receipt.noted': '都记下了',
   'receipt.over': '已结束',
   'receipt.more': '还有别的事',

@@ -7,6 +7,7 @@ export const zhReport = {
   'report.village': '在哪个村？',
   'report.village.unsaid': '没说在哪个村',
   'report.village.none': '请选（不选也能报）',
+  'report.bypass': '这件事不告诉村里，直接交乡镇。选错了点上面的 ✕',
   'report.elsewhere': '不在这里',
   'report.asbefore': '还是原来的地方',
   'report.where': '在哪里',
