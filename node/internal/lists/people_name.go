@@ -12,8 +12,8 @@ var (
 	severalNames = regexp.MustCompile(`\p{Han}\s*[、,;/]\s*\p{Han}`)
 	numberInName = regexp.MustCompile(`(?:\d[ -]?){7}`)
 	maskedName   = regexp.MustCompile(`[*×○●□]`)
-	namesApart   = regexp.MustCompile(`\p{Han}{2}\s+\p{Han}{2}`)                         // or 欧阳 文静
-	notOnlyName  = regexp.MustCompile(`^\p{Han}$|\p{Han}\s*[(某Xx]|^(?:张三|李四|王五|[Xx]+)$`) // 男, of a row that has slipped; 王强（已故）; 王某
+	namesApart   = regexp.MustCompile(`\p{Han}{2}\s+\p{Han}{2}`)                               // or 欧阳 文静
+	notOnlyName  = regexp.MustCompile(`^\p{Han}$|\p{Han}\s*[(\[某A-Za-z]|^(?:张三|李四|王五|[Xx]+)$`) // 男, of a row that has slipped; 王强（已故）; 王某
 )
 
 // checkNewName checks a name that the register does not have yet. A name is shown to many who may not see telephone numbers.

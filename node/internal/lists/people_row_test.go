@@ -74,7 +74,7 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 			file: "姓名,村,职务\n赵春梅,辛屯,网格员（兼）\n钱大海,辛屯,村支书（兼网格长）\n孙立军,辛屯,网格员(专职)\n",
 			has:  map[string]string{"赵春梅": "xinzhuang grid_worker", "钱大海": "xinzhuang village_cadre grid_leader", "孙立军": "xinzhuang grid_worker"},
 		},
-		"a masked name": {file: "姓名,村,职务\n蒋*秀,辛屯,网格员\n沈某栋,辛屯,网格员\n", says: []string{"蒋*秀 wrong #“蒋*秀”里有字被遮住", "沈某栋 added !"}},
+		"a masked name": {file: "姓名,村,职务\n蒋*秀,辛屯,网格员\n沈某栋,辛屯,网格员\n韩小满 tel,辛屯,网格员\n", says: []string{"蒋*秀 wrong #“蒋*秀”里有字被遮住", "沈某栋 added !", "韩小满 tel added !"}},
 		"examples": {
 			file: "序号,姓名,村,职务,备注\n示例,张三,辛屯,网格员,\n,例：李四,辛屯,网格员,\n0,王五,辛屯,网格员,示例，请删除\n1,赵春梅,辛屯,网格员,例会召集人\n",
 			says: []string{"第 2、3、4 行是填表示例"}, has: map[string]string{"赵春梅": "xinzhuang grid_worker"},
