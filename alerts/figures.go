@@ -22,7 +22,9 @@ type Figures struct {
 	FollowedUp int `json:"followed_up" doc:"of the resolved: the reporter was called"`
 	Judged     int `json:"judged" doc:"of the resolved: the verdicts were counted"`
 
-	Verdicts Verdicts `json:"verdicts" doc:"counted verdicts of all rounds, one per party and round"`
+	Verdicts      Verdicts `json:"verdicts" doc:"every verdict that was given, judged or not: one per party and round"`
+	FirstVerdicts Verdicts `json:"first_verdicts" doc:"of these, each party's first on an incident"`
+	LastVerdicts  Verdicts `json:"last_verdicts" doc:"of these, each party's last on an incident"`
 
 	Tallies map[string]int `json:"tallies,omitempty" doc:"incidents with each result that the county's rules count besides, by its id; absent: none"`
 
@@ -117,7 +119,7 @@ type Grouping struct {
 // reached a device.
 type Cover struct {
 	Township string `json:"township"`
-	Stations int    `json:"stations" doc:"all stations of the township"`
+	Stations int    `json:"stations" doc:"the township's stations that have a box"`
 	Raised   int    `json:"raised" doc:"of these, stations where an incident was raised"`
 	Reached  int    `json:"reached" doc:"of these, stations where an alarm reached a device"`
 }
@@ -145,6 +147,9 @@ type Report struct {
 	Coverage   []Cover      `json:"coverage"`
 	Few        []Few        `json:"few" doc:"sealed categories, if the reader has no access to them; not included in other figures"`
 	Limited    bool         `json:"limited,omitempty" doc:"the reader is limited to areas, and only those are counted"`
+
+	Reached      []StationID          `json:"reached,omitempty" doc:"the stations where an alarm reached a device, sorted"`
+	StationNames map[StationID]string `json:"station_names,omitempty" doc:"names of the groups by station, also of stations that are gone"`
 }
 
 // Placed is a station with its township.
@@ -199,7 +204,7 @@ func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) R
 			reached[s] = true
 		}
 	}
-	out.Coverage = CoverageOf(stations, span, raised, reached)
+	out.Coverage, out.Reached = CoverageOf(stations, span, raised, reached), slices.Sorted(maps.Keys(reached))
 	return out
 }
 
@@ -307,10 +312,9 @@ func (f *Figures) count(m *IncidentSummary) {
 	if !m.Judged.IsZero() {
 		f.Judged++
 	}
-	f.Verdicts.Satisfied += m.Satisfied
-	f.Verdicts.Partly += m.Partly
-	f.Verdicts.Unsatisfied += m.Unsatisfied
-	f.Verdicts.NoOpinion += m.NoOpinion
+	f.Verdicts.addAll(m.Verdicts)
+	f.FirstVerdicts.addAll(m.FirstVerdicts)
+	f.LastVerdicts.addAll(m.LastVerdicts)
 }
 
 // Tally adds n incidents with a result.

@@ -19,7 +19,7 @@ type Search struct {
 // Figure names a number of a report, so that a search can list the incidents behind it.
 type Figure string
 
-// The figures that have a list.
+// The main figures that have a list. GET /v1/history documents all of them.
 const (
 	FigureAll       Figure = "matters"
 	FigureOpen      Figure = "open"

@@ -21,12 +21,14 @@ type IncidentSummary struct {
 	MergedInto IncidentID // if set, a duplicate that is not counted
 	Rounds     int        // how often it was reopened
 	Milestones
-	Verdicts
-	Reached []StationID // stations where an alarm reached at least one device, sorted
-	Last    uint64      // index of the latest entry
+	Verdicts             // all that were given
+	Reached  []StationID // stations where an alarm reached at least one device, sorted
+	Last     uint64      // index of the latest entry
 
 	Sealed bool         // by Rules.Sealed; in the results of a search also if a sealed incident was merged into it
 	Joined []IncidentID // the incidents into which it was ever merged; its seal passes to them
+
+	FirstVerdicts, LastVerdicts Verdicts // of each party
 }
 
 // Locality is the area in which an incident is counted; empty values are unknown.
@@ -61,8 +63,9 @@ func (r *Rules) Summary(i *Incident, at Locality) IncidentSummary {
 	m := IncidentSummary{
 		Cell: i.Cell, ID: i.ID, Category: i.Raised.Category, Grade: i.Grade, Level: r.LevelOf(i), Status: i.Status,
 		Station: i.Home(), Source: i.Raised.Source, Locality: at, Place: i.Raised.Place.Words, Drill: i.Raised.Drill, MigratedTo: i.MigratedTo, MergedInto: i.MergedInto,
-		Rounds: len(i.Reopened), Milestones: i.Milestones(), Verdicts: i.CountedVerdicts(), Sealed: r.Sealed(i),
+		Rounds: len(i.Reopened), Milestones: i.Milestones(), Sealed: r.Sealed(i),
 	}
+	m.Verdicts, m.FirstVerdicts, m.LastVerdicts = i.givenVerdicts()
 	for k := range i.Log {
 		l := &i.Log[k]
 		if m.Entry == 0 {

@@ -43,6 +43,7 @@ var readingRoutes = []string{
 	"/v1/incidents/{id}/candidates", "/v1/incidents/{id}/similar", "/v1/incidents/{id}/chase", "/v1/incidents/{id}/earlier", "/v1/incidents/{id}/earlier?list=thread", "/v1/similar", "/v1/due?until=2100-01-01T00:00:00Z",
 	"/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/events/{hash}", "/v1/media/{hash}", "/v1/erasures", "/v1/reads", "/v1/held",
 	"/v1/history", "/v1/history?q={word}", "/v1/history/{id}", "/v1/history.csv", "/v1/history.xlsx", "/v1/board", "/v1/reports/figures",
+	"/v1/reports/villages", "/v1/reports/month.csv", "/v1/reports/month.xlsx",
 	"/v1/reports/figures.csv", "/v1/reports/figures.xlsx", "/v1/reports/coverage.csv", "/v1/desks", "/v1/desks/{post}/handover", "/v1/roster",
 	"/v1/roster/mine", "/v1/silence?category=missing", "/v1/forecast?category=missing&grid=xinzhuang", "/v1/people", "/v1/people/{person}",
 	"/v1/changes", "/v1/rules/offers", "/v1/changes/waiting", "/v1/changes/{index}/undo",

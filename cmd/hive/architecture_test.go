@@ -60,7 +60,7 @@ var allowedImports = map[string][]string{
 	"node/api":              {"alerts", "node/basemap", "node/internal/losses"},
 	"node/client":           {"alerts", "node/api"},
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/conceal", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
-		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
+		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/monthly", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
 		"node/release", "node/internal/ruleoffers", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors", "node/internal/inputs/plainhttp",
 		"node/internal/accessline", "node/internal/agreed", "node/internal/audience", "node/internal/personchange", "node/internal/rights"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
@@ -103,6 +103,8 @@ var allowedImports = map[string][]string{
 		"node/internal/people", "node/internal/roomtest", "node/internal/submit", "node/internal/view"},
 
 	"node/web/internal/strict":   {},
+	"node/internal/villages":     {"alerts"},
+	"node/web/internal/monthly":  {"alerts", "node/api", "node/internal/villages", "node/sheet"},
 	"node/web/internal/patch":    {},
 	"node/web/internal/joined":   {"alerts", "node/api", "node/access"},
 	"node/web/internal/bulletin": {"alerts", "node/api"},

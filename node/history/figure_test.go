@@ -16,7 +16,7 @@ func figuresHaveLists(t *testing.T) {
 	k := c.keep(filepath.Join(t.TempDir(), "history.db"))
 	defer shut(t, k)
 	c.live(1500)
-	for _, verdict := range []alerts.Satisfaction{alerts.Satisfied, alerts.Partly, alerts.NoOpinion} { // random events rarely get so far
+	for _, verdict := range []alerts.Satisfaction{alerts.Satisfied, alerts.Partly, alerts.Unsatisfied, alerts.NoOpinion} { // random events rarely get so far
 		in := c.raise(home, alerts.Raised{Category: "dispute", Source: alerts.FromKiosk, Place: alerts.Place{Grid: "xinzhuang"}})
 		c.record(home, in, "post", "li", &alerts.Registered{})
 		c.record(home, in, "post", "officer", &alerts.Stepped{Step: "hear"})
@@ -40,27 +40,28 @@ func figuresHaveLists(t *testing.T) {
 			list, _, err := k.Find(t.Context(), s)
 			got := 0
 			for _, f := range list {
-				switch s.Figure {
-				case alerts.FigureRated:
-					got += f.Satisfied + f.Partly + f.Unsatisfied
-				case alerts.FigureSatisfied:
-					got += f.Satisfied
-				default:
-					got++
+				n, byVerdict := verdictFigures(f.Verdicts, f.FirstVerdicts, f.LastVerdicts)[s.Figure]
+				if !byVerdict || n == 0 { // a row without such a verdict is one too many
+					n = 1
 				}
+				got += n
 			}
 			if seen[s.Figure] += got; err != nil || got != want {
 				t.Errorf("%s: %s %s %s lists %d, the report says %d (%v)", reader, s.Figure, s.Tally, s.Lacks, got, want, err)
 			}
 		}
-		a, v := r.All, r.All.Verdicts
+		a := r.All
+		for figure, want := range verdictFigures(a.Verdicts, a.FirstVerdicts, a.LastVerdicts) {
+			check(alerts.Search{Figure: figure}, want)
+		}
+		check(alerts.Search{Figure: alerts.FigureResolved}, a.Closing.N)
 		if a.Open+a.Resolved+a.Void+a.Cancelled != a.Incidents {
 			t.Errorf("%s: the outcomes do not add up: %+v", reader, a)
 		}
 		for figure, want := range map[alerts.Figure]int{
 			alerts.FigureAll: a.Incidents, alerts.FigureOpen: a.Open, alerts.FigureResolved: a.Resolved, alerts.FigureVoid: a.Void,
 			alerts.FigureCancelled: a.Cancelled, alerts.FigureReopened: a.Reopened, alerts.FigureMerged: r.Duplicates, alerts.FigureAnswered: a.Answer.N,
-			alerts.FigureRated: v.Satisfied + v.Partly + v.Unsatisfied, alerts.FigureSatisfied: v.Satisfied,
+			"unanswered": a.Incidents - a.Answer.N, "dispatched": a.Dispatch.N, "arrived": a.Arrival.N, "verified": a.Verified, "followed_up": a.FollowedUp, "judged": a.Judged,
 		} {
 			check(alerts.Search{Figure: figure}, want)
 		}
@@ -68,7 +69,13 @@ func figuresHaveLists(t *testing.T) {
 			check(alerts.Search{Figure: alerts.FigureTally, Tally: tally.ID}, a.Tallies[tally.ID])
 		}
 		check(alerts.Search{Figure: alerts.FigureTally, Tally: "gone"}, 0)
+		check(alerts.Search{Figure: "tally_base", Tally: "police"}, a.Incidents)
 		for _, g := range r.Groupings {
+			for _, row := range g.Groups {
+				if row.Key == "dispute" {
+					check(alerts.Search{Figure: "tally_base", Tally: "court"}, row.Incidents)
+				}
+			}
 			if g.By == alerts.ByTownship || g.By == alerts.ByVillage {
 				unplaced := 0
 				if len(g.Groups) > 0 && g.Groups[0].Key == "" {
@@ -83,4 +90,13 @@ func figuresHaveLists(t *testing.T) {
 			t.Errorf("the county had nothing of %s", figure)
 		}
 	}
+}
+
+func verdictFigures(all, first, last alerts.Verdicts) map[alerts.Figure]int {
+	out := map[alerts.Figure]int{}
+	for which, v := range map[alerts.Figure]alerts.Verdicts{"": all, "first_": first, "last_": last} {
+		out[which+"rated"], out[which+"no_opinion"] = v.Satisfied+v.Partly+v.Unsatisfied, v.NoOpinion
+		out[which+"satisfied"], out[which+"partly"], out[which+"unsatisfied"] = v.Satisfied, v.Partly, v.Unsatisfied
+	}
+	return out
 }

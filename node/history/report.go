@@ -192,7 +192,7 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 	if err != nil {
 		return out, err
 	}
-	out.Coverage = alerts.CoverageOf(t.Stations, span, raised, reached)
+	out.Coverage, out.Reached = alerts.CoverageOf(t.Stations, span, raised, reached), slices.Sorted(maps.Keys(reached))
 	return out, nil
 }
 
@@ -257,13 +257,14 @@ func (c query) groups(column string, took map[string]*durations, tallies []alert
 		sums += ", SUM(" + tallyCondition(t) + ")"
 	}
 	err := c.each(`SELECT `+column+`, COUNT(*), SUM(outcome = ''), SUM(outcome = 'resolved'), SUM(outcome = 'void'), SUM(outcome = 'cancelled'),
-		SUM(rounds > 0), COUNT(verified), COUNT(followed_up), COUNT(judged), SUM(satisfied), SUM(partly), SUM(unsatisfied), SUM(no_opinion)`+sums+`
+		SUM(rounds > 0), COUNT(verified), COUNT(followed_up), COUNT(judged), SUM(satisfied), SUM(partly), SUM(unsatisfied), SUM(no_opinion),
+		SUM(first_satisfied), SUM(first_partly), SUM(first_unsatisfied), SUM(first_no_opinion),
+		SUM(last_satisfied), SUM(last_partly), SUM(last_unsatisfied), SUM(last_no_opinion)`+sums+`
 		FROM matter WHERE `+c.text+` GROUP BY 1`, func(scan func(...any) error) error {
 		var g alerts.Group
-		v := &g.Verdicts
-		to := []any{
-			&g.Key, &g.Incidents, &g.Open, &g.Resolved, &g.Void, &g.Cancelled, &g.Reopened, &g.Verified, &g.FollowedUp, &g.Judged,
-			&v.Satisfied, &v.Partly, &v.Unsatisfied, &v.NoOpinion,
+		to := []any{&g.Key, &g.Incidents, &g.Open, &g.Resolved, &g.Void, &g.Cancelled, &g.Reopened, &g.Verified, &g.FollowedUp, &g.Judged}
+		for _, v := range []*alerts.Verdicts{&g.Verdicts, &g.FirstVerdicts, &g.LastVerdicts} {
+			to = append(to, &v.Satisfied, &v.Partly, &v.Unsatisfied, &v.NoOpinion)
 		}
 		counts := make([]int, len(tallies))
 		for k := range counts {

@@ -1,7 +1,7 @@
 package history
 
 // schemaVersion changes with the tables below and with what is written into them. Files of other versions are rebuilt.
-const schemaVersion = 9
+const schemaVersion = 10
 
 // Times are Unix milliseconds by the leader's clock; NULL: not reached. No column names a person.
 const schema = `
@@ -14,6 +14,8 @@ CREATE TABLE matter (
 	raised INTEGER NOT NULL, answered INTEGER, registered INTEGER, graded INTEGER, dispatched INTEGER, arrived INTEGER,
 	resolved INTEGER, verified INTEGER, followed_up INTEGER, judged INTEGER, closed INTEGER, void INTEGER NOT NULL, code TEXT NOT NULL,
 	satisfied INTEGER NOT NULL, partly INTEGER NOT NULL, unsatisfied INTEGER NOT NULL, no_opinion INTEGER NOT NULL,
+	first_satisfied INTEGER NOT NULL, first_partly INTEGER NOT NULL, first_unsatisfied INTEGER NOT NULL, first_no_opinion INTEGER NOT NULL,
+	last_satisfied INTEGER NOT NULL, last_partly INTEGER NOT NULL, last_unsatisfied INTEGER NOT NULL, last_no_opinion INTEGER NOT NULL,
 	area TEXT NOT NULL, source TEXT NOT NULL, sealed INTEGER NOT NULL, parts TEXT NOT NULL,
 	UNIQUE (incident, cell)
 );

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"slices"
+	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -72,15 +73,35 @@ func figureCondition(r *alerts.Rules, s alerts.Search) string {
 		return counted + " AND outcome = " + quoted(string(s.Figure))
 	case alerts.FigureReopened:
 		return counted + " AND rounds > 0"
-	case alerts.FigureAnswered:
-		return counted + " AND answered IS NOT NULL"
-	case alerts.FigureRated:
-		return counted + " AND satisfied + partly + unsatisfied > 0"
-	case alerts.FigureSatisfied:
-		return counted + " AND satisfied > 0"
-	case alerts.FigureTally:
-		if k := slices.IndexFunc(r.Tallies, func(t alerts.Tally) bool { return t.ID == s.Tally }); k >= 0 {
+	case alerts.FigureAnswered, "dispatched", "verified", "followed_up", "judged":
+		return counted + " AND " + string(s.Figure) + " IS NOT NULL"
+	case "unanswered":
+		return counted + " AND answered IS NULL"
+	case "arrived":
+		return counted + " AND arrived - dispatched IS NOT NULL"
+	case alerts.FigureTally, "tally_base":
+		k := slices.IndexFunc(r.Tallies, func(t alerts.Tally) bool { return t.ID == s.Tally })
+		switch {
+		case k < 0:
+			return "0"
+		case s.Figure == alerts.FigureTally:
 			return counted + " AND " + tallyCondition(r.Tallies[k])
+		case len(r.Tallies[k].Categories) > 0:
+			return counted + " AND " + oneOf("category", r.Tallies[k].Categories)
+		}
+		return counted
+	}
+	return counted + " AND " + verdictCondition(s.Figure)
+}
+
+// verdictCondition returns the SQL expression for the rows with a verdict that a figure counts, such as last_satisfied.
+func verdictCondition(f alerts.Figure) string {
+	for _, which := range []string{"", "first_", "last_"} {
+		switch verdict := strings.TrimPrefix(string(f), which); {
+		case verdict == string(alerts.FigureRated):
+			return which + "satisfied + " + which + "partly + " + which + "unsatisfied > 0"
+		case alerts.Satisfaction(verdict).Valid():
+			return which + verdict + " > 0"
 		}
 	}
 	return "0"
@@ -94,7 +115,10 @@ func scanFound(scan func(...any) error) (f alerts.FoundIncident, err error) {
 	m := &f.IncidentSummary
 	err = scan(&m.Cell, &m.ID, &entry, &last, &m.Category, &m.Grade, &m.Level, &m.Status, &outcome, &m.Station, &m.Grid, &m.Village,
 		&m.Township, &m.Place, &f.Excerpt, &m.Drill, &m.MigratedTo, &m.MergedInto, &m.Rounds, &raised, &at[0], &at[1], &at[2], &at[3], &at[4],
-		&at[5], &at[6], &at[7], &at[8], &at[9], &m.Void, &m.Code, &m.Satisfied, &m.Partly, &m.Unsatisfied, &m.NoOpinion, &m.Area, &m.Source, &m.Sealed)
+		&at[5], &at[6], &at[7], &at[8], &at[9], &m.Void, &m.Code, &m.Satisfied, &m.Partly, &m.Unsatisfied, &m.NoOpinion,
+		&m.FirstVerdicts.Satisfied, &m.FirstVerdicts.Partly, &m.FirstVerdicts.Unsatisfied, &m.FirstVerdicts.NoOpinion,
+		&m.LastVerdicts.Satisfied, &m.LastVerdicts.Partly, &m.LastVerdicts.Unsatisfied, &m.LastVerdicts.NoOpinion,
+		&m.Area, &m.Source, &m.Sealed)
 	m.Entry, m.Last = uint64(entry), uint64(last)
 	m.Raised = time.UnixMilli(raised).UTC()
 	for k, to := range []*time.Time{&m.Answered, &m.Registered, &m.Graded, &m.Dispatched, &m.Arrived, &m.Resolved, &m.Verified, &m.FollowedUp, &m.Judged, &m.Closed} {

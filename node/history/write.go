@@ -48,7 +48,9 @@ func newRow(t Tables, i *alerts.Incident) row {
 // columns of the table matter, in the order of values.
 const columns = `cell, incident, entry, last, category, grade, level, status, outcome, station, grid, village, township, place, said,
 	drill, moved_to, merged_into, rounds, raised, answered, registered, graded, dispatched, arrived, resolved, verified,
-	followed_up, judged, closed, void, code, satisfied, partly, unsatisfied, no_opinion, area, source, sealed`
+	followed_up, judged, closed, void, code, satisfied, partly, unsatisfied, no_opinion,
+	first_satisfied, first_partly, first_unsatisfied, first_no_opinion, last_satisfied, last_partly, last_unsatisfied, last_no_opinion,
+	area, source, sealed`
 
 func (r *row) values() []any {
 	return []any{
@@ -56,7 +58,10 @@ func (r *row) values() []any {
 		string(r.Outcome()), string(r.Station), r.Grid, r.Village, r.Township, r.Place, r.excerpt,
 		r.Drill, string(r.MigratedTo), string(r.MergedInto), r.Rounds, r.Raised.UnixMilli(), millis(r.Answered), millis(r.Registered),
 		millis(r.Graded), millis(r.Dispatched), millis(r.Arrived), millis(r.Resolved), millis(r.Verified), millis(r.FollowedUp),
-		millis(r.Judged), millis(r.Closed), r.Void, r.Code, r.Satisfied, r.Partly, r.Unsatisfied, r.NoOpinion, r.Area, string(r.Source), r.Sealed,
+		millis(r.Judged), millis(r.Closed), r.Void, r.Code, r.Satisfied, r.Partly, r.Unsatisfied, r.NoOpinion,
+		r.FirstVerdicts.Satisfied, r.FirstVerdicts.Partly, r.FirstVerdicts.Unsatisfied, r.FirstVerdicts.NoOpinion,
+		r.LastVerdicts.Satisfied, r.LastVerdicts.Partly, r.LastVerdicts.Unsatisfied, r.LastVerdicts.NoOpinion,
+		r.Area, string(r.Source), r.Sealed,
 	}
 }
 

@@ -38,16 +38,20 @@ func CSV(to io.Writer, t Table) error {
 		return err
 	}
 	for _, row := range t.Rows {
-		fields := make([]string, len(row))
-		for k, cell := range row {
-			fields[k] = field(cell)
-		}
-		if err := w.Write(fields); err != nil {
+		if err := w.Write(fields(row)); err != nil {
 			return err
 		}
 	}
 	w.Flush()
 	return w.Error()
+}
+
+func fields(row []any) []string {
+	out := make([]string, len(row))
+	for k, cell := range row {
+		out[k] = field(cell)
+	}
+	return out
 }
 
 // formulaStarts are the characters, also in full width, that make a spreadsheet run a cell as a formula (OWASP, CSV

@@ -18,13 +18,8 @@ func Workbook(to io.Writer, tables ...Table) error {
 	file := excelize.NewFile(excelize.Options{TmpDir: os.DevNull})
 	defer file.Close()
 	for k, t := range tables {
-		name := cmp.Or(sheetName(t.Name), "Sheet"+strconv.Itoa(k+1))
-		if k == 0 { // a new file has one sheet
-			if err := file.SetSheetName(file.GetSheetName(0), name); err != nil {
-				return err
-			}
-		}
-		if _, err := file.NewSheet(name); err != nil {
+		name, err := addSheet(file, k, t.Name)
+		if err != nil {
 			return err
 		}
 		if err := writeSheet(file, name, t); err != nil {
@@ -32,6 +27,16 @@ func Workbook(to io.Writer, tables ...Table) error {
 		}
 	}
 	return file.Write(to)
+}
+
+// addSheet adds the worksheet at index k, and returns the name that it got.
+func addSheet(file *excelize.File, k int, name string) (string, error) {
+	name = cmp.Or(sheetName(name), "Sheet"+strconv.Itoa(k+1))
+	if k == 0 { // a new file has one sheet
+		return name, file.SetSheetName(file.GetSheetName(0), name)
+	}
+	_, err := file.NewSheet(name)
+	return name, err
 }
 
 func writeSheet(file *excelize.File, name string, t Table) error {
@@ -95,14 +100,8 @@ const (
 func widths(t Table) []int {
 	out := make([]int, len(t.Headers))
 	look := func(k int, text string) {
-		n := 2
-		for _, c := range text {
-			if n++; c >= 0x1100 { // Chinese characters are as wide as two digits
-				n++
-			}
-		}
 		if k < len(out) {
-			out[k] = min(max(out[k], n, minWidth), maxWidth)
+			out[k] = min(max(out[k], textWidth(text)+2, minWidth), maxWidth)
 		}
 	}
 	for k, h := range t.Headers {
@@ -114,6 +113,16 @@ func widths(t Table) []int {
 		}
 	}
 	return out
+}
+
+func textWidth(text string) (digits int) {
+	for _, c := range text {
+		digits++
+		if c >= 0x1100 { // Chinese characters are as wide as two digits
+			digits++
+		}
+	}
+	return digits
 }
 
 // sheetName makes a name fit for a worksheet.

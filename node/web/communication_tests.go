@@ -35,7 +35,7 @@ type TestPerson struct {
 
 // commTestServer shows the results of communication tests.
 type commTestServer struct {
-	members      Members
+	homes        homes
 	county       County
 	incidents    Incidents
 	deliveries   Deliveries
@@ -46,7 +46,7 @@ type commTestServer struct {
 
 func newCommTestServer(p *parts) *commTestServer {
 	return &commTestServer{
-		members: p.members, county: p.county, incidents: p.incidents, deliveries: p.deliveries, changes: p.changes,
+		homes: p.homes, county: p.county, incidents: p.incidents, deliveries: p.deliveries, changes: p.changes,
 		watchBriefly: p.watchBriefly, views: p.views,
 	}
 }
@@ -109,7 +109,7 @@ func (s *commTestServer) testTable(ctx context.Context, c *call, in *incidentInp
 	if err != nil {
 		return nil, err
 	}
-	names, yes := displayNames(s.members, s.county, s.changes), map[bool]string{true: "是", false: "否"}
+	names, yes := displayNames(s.homes, s.county, s.changes), map[bool]string{true: "是", false: "否"}
 	t := sheet.Table{Name: "通信测试 Test", Headers: []string{"站点 Station", "姓名 Name", "送达 Reached", "应答 Answered"}}
 	for _, at := range out.Body.Stations {
 		name := names.name(alerts.ByStation, string(at.Station))

@@ -55,7 +55,10 @@ type HistoryIncident struct {
 	MovedTo  alerts.CellID     `json:"moved_to,omitempty"`
 	Merged   alerts.IncidentID `json:"merged_into,omitempty"`
 	Rounds   int               `json:"rounds,omitempty" doc:"how many times it was reopened"`
-	Verdicts alerts.Verdicts   `json:"verdicts" doc:"verdicts that were counted"`
+	Verdicts alerts.Verdicts   `json:"verdicts" doc:"all that were given; for whoever handled it, those of judged rounds while the latest is not judged"`
+
+	FirstVerdicts alerts.Verdicts `json:"first_verdicts" doc:"each party's first"`
+	LastVerdicts  alerts.Verdicts `json:"last_verdicts" doc:"each party's last"`
 
 	RaisedAt     alerts.Stamp  `json:"raised_at" doc:"times are by the leader's clock, as recorded; absent: not reached"`
 	AnsweredAt   *alerts.Stamp `json:"answered_at,omitempty" doc:"this to arrived_at: of the first round"`
@@ -81,7 +84,7 @@ func NewHistoryIncident(f *alerts.FoundIncident) HistoryIncident {
 	return HistoryIncident{
 		ID: f.ID, Cell: f.Cell, Number: alerts.Number(f.ID), Entry: f.Entry, Category: f.Category, Grade: f.Grade, Level: f.Level, Status: f.Status, Outcome: f.Outcome(), Code: f.Code,
 		Station: f.Station, Source: f.Source, Grid: f.Grid, Village: f.Village, Township: f.Township, Place: f.Place, Said: f.Excerpt, Drill: f.Drill, Sealed: f.Sealed,
-		MovedTo: f.MigratedTo, Merged: f.MergedInto, Rounds: f.Rounds, Verdicts: f.Verdicts, RaisedAt: alerts.Stamp(f.Raised),
+		MovedTo: f.MigratedTo, Merged: f.MergedInto, Rounds: f.Rounds, Verdicts: f.Verdicts, FirstVerdicts: f.FirstVerdicts, LastVerdicts: f.LastVerdicts, RaisedAt: alerts.Stamp(f.Raised),
 		AnsweredAt: at(f.Answered), GradedAt: at(f.Graded), DispatchedAt: at(f.Dispatched), ArrivedAt: at(f.Arrived), ResolvedAt: at(f.Resolved),
 		VerifiedAt: at(f.Verified), FollowedUpAt: at(f.FollowedUp), JudgedAt: at(f.Judged), ClosedAt: at(f.Closed),
 	}
@@ -148,8 +151,8 @@ type SearchInput struct {
 	SpanInput
 	Status string `query:"status" enum:"reported,registered,graded,returned,reopened,dispatched,handling,resolved,void,cancelled,merged,verified,followed_up,judged,archived" doc:"current status"`
 	Grid   string `query:"grid" maxLength:"64"`
-	Figure string `query:"figure" enum:"matters,open,resolved,void,cancelled,reopened,duplicates,answered,rated,satisfied,tally" doc:"only the incidents behind this figure of /v1/reports/figures; rated and satisfied: those with such a verdict"`
-	Tally  string `query:"tally" maxLength:"64" doc:"with the figure tally: its id in the rules"`
+	Figure string `query:"figure" enum:"matters,open,resolved,void,cancelled,reopened,duplicates,answered,unanswered,dispatched,arrived,verified,followed_up,judged,tally,tally_base,rated,satisfied,partly,unsatisfied,no_opinion,first_rated,first_satisfied,first_partly,first_unsatisfied,first_no_opinion,last_rated,last_satisfied,last_partly,last_unsatisfied,last_no_opinion" doc:"only the incidents behind this figure of /v1/reports/figures; tally_base: all of a tally's categories; from rated on: those with such a verdict"`
+	Tally  string `query:"tally" maxLength:"64" doc:"with the figures tally and tally_base: its id in the rules"`
 	Lacks  string `query:"lacks" enum:"township,village" doc:"only incidents for which this is unknown"`
 	Drill  string `query:"drill" enum:"without,with,only" default:"without"`
 	Q      string `query:"q" maxLength:"100" doc:"words to find in the description; Chinese text needs no spaces, one character is enough"`
@@ -178,6 +181,7 @@ type historyOutput struct {
 	Body struct {
 		Incidents []HistoryIncident `json:"matters" doc:"newest first"`
 		Next      string            `json:"next,omitempty" doc:"there are older incidents: pass this as after"`
+		Withheld  int               `json:"withheld,omitempty" doc:"incidents left out of a list by verdict, because the reader handled them and they are not judged yet"`
 	}
 }
 
@@ -198,16 +202,40 @@ func (s *historyServer) findHistory(ctx context.Context, c *call, in *historyInp
 	if err != nil {
 		return nil, err
 	}
+	out, found := &historyOutput{}, len(list)
+	if more {
+		out.Body.Next = pageToken(list[found-1].Cursor())
+	}
+	list = s.withoutHiddenVerdicts(c.who, search.Figure, list)
 	s.withoutSealedWords(c.who, list)
-	out := &historyOutput{}
+	out.Body.Withheld = found - len(list)
 	out.Body.Incidents = []HistoryIncident{}
 	for k := range list {
 		out.Body.Incidents = append(out.Body.Incidents, NewHistoryIncident(&list[k]))
 	}
-	if more {
-		out.Body.Next = pageToken(list[len(list)-1].Cursor())
-	}
 	return out, nil
+}
+
+// withoutHiddenVerdicts applies withholdVerdicts to the list of a figure. A list by verdict loses these incidents altogether.
+func (s *historyServer) withoutHiddenVerdicts(who *session.Principal, figure alerts.Figure, list []alerts.FoundIncident) []alerts.FoundIncident {
+	verdict := strings.TrimPrefix(strings.TrimPrefix(string(figure), "first_"), "last_")
+	byVerdict := verdict == string(alerts.FigureRated) || alerts.Satisfaction(verdict).Valid()
+	kept := list[:0]
+	for k := range list {
+		if !s.withholdVerdicts(who, &list[k]) || !byVerdict {
+			kept = append(kept, list[k])
+		}
+	}
+	return kept
+}
+
+// withholdVerdicts keeps an incident's verdicts from its handlers until it is judged, as live screens do.
+func (s *historyServer) withholdVerdicts(who *session.Principal, f *alerts.FoundIncident) bool {
+	if f.Verdicts == (alerts.Verdicts{}) || !f.Judged.IsZero() {
+		return false
+	}
+	i, ok := s.incidents.Incident(f.ID)
+	return ok && f.WithholdVerdicts(i, who.Person)
 }
 
 // withoutSealedWords removes the texts and addresses of sealed incidents from a list: they are shown to who opens one. Both are
@@ -264,6 +292,7 @@ func (s *historyServer) historySteps(ctx context.Context, c *call, in *historySt
 	if f.Sealed && !f.Drill {
 		s.recorder.recordRead(c.who.Subject, alerts.EntryRead{Incident: in.ID, Why: reasonOr(in.Why, alerts.ReadUnstated)})
 	}
+	s.withholdVerdicts(c.who, &f)
 	out := &historyStepsOutput{}
 	out.Body.Incident, out.Body.Steps = NewHistoryIncident(&f), []HistoryStep{}
 	for _, h := range list {

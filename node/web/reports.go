@@ -4,6 +4,9 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"slices"
+	"strings"
+	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -24,11 +27,18 @@ type historyServer struct {
 	changes  ConfigChanges
 	history  History // nil: this station keeps none
 	recorder *readRecorder
+
+	incidents   Incidents
+	homes       homes
+	phones      *phoneDirectory
+	countyTitle string
+	now         func() time.Time
 }
 
 func newHistoryServer(p *parts) *historyServer {
 	return &historyServer{
 		members: p.members, county: p.county, readLog: p.readLog, changes: p.changes, history: p.history, recorder: p.recorder,
+		incidents: p.incidents, homes: p.homes, phones: p.phoneDirectory, countyTitle: p.countyTitle, now: p.now,
 	}
 }
 
@@ -40,6 +50,7 @@ func (s *historyServer) routes(r *router) {
 	figures := get("/v1/reports/figures", "get-figures", "Get the figures of a period", "history")
 	figures.Description = figuresDoc
 	add(r, signedIn, figures, s.figures)
+	s.monthRoutes(r)
 	addFile(r, "/v1/history.csv", "history-csv", "Export a search as CSV", csvType, s.historyFile("history.csv", csvType, sheet.CSV))
 	addFile(r, "/v1/history.xlsx", "history-xlsx", "Export a search as XLSX", xlsxType,
 		s.historyFile("history.xlsx", xlsxType, func(w io.Writer, t sheet.Table) error { return sheet.Workbook(w, t) }))
@@ -49,7 +60,7 @@ func (s *historyServer) routes(r *router) {
 			return nil, err
 		}
 		return newFile("figures.csv", csvType, func(w io.Writer) error {
-			return sheet.CSV(w, FigureTable(report, displayNames(s.members, s.county, s.changes)))
+			return sheet.CSV(w, FigureTable(report, s.names()))
 		})
 	})
 	addFile(r, "/v1/reports/coverage.csv", "coverage-csv", "Export the coverage of stations as CSV", csvType, func(ctx context.Context, c *call, in *SpanInput) (*fileOutput, error) {
@@ -65,7 +76,7 @@ func (s *historyServer) routes(r *router) {
 			return nil, err
 		}
 		return newFile("figures.xlsx", xlsxType, func(w io.Writer) error {
-			return sheet.Workbook(w, FigureTable(report, displayNames(s.members, s.county, s.changes)), CoverTable(report))
+			return sheet.Workbook(w, FigureTable(report, s.names()), CoverTable(report))
 		})
 	})
 }
@@ -87,8 +98,43 @@ func (s *historyServer) report(ctx context.Context, c *call, in *SpanInput) (ale
 		return alerts.Report{}, err
 	}
 	r, err := past.Report(ctx, span)
-	r.Limited = span.Scope != nil
-	return r, err
+	if err != nil {
+		return r, err
+	}
+	names := s.names()
+	r.Limited, r.StationNames = span.Scope != nil, map[alerts.StationID]string{}
+	for _, g := range r.Groupings {
+		if g.By != alerts.ByStation {
+			continue
+		}
+		for _, row := range g.Groups {
+			r.StationNames[alerts.StationID(row.Key)] = names.name(g.By, row.Key)
+		}
+	}
+	r.Coverage = s.coverageOfBoxes(r, span)
+	return r, nil
+}
+
+func (s *historyServer) names() Names { return displayNames(s.homes, s.county, s.changes) }
+
+// coverageOfBoxes counts only the stations that have a box, which history cannot tell from the record. A township without any
+// keeps its row.
+func (s *historyServer) coverageOfBoxes(r alerts.Report, span alerts.Span) []alerts.Cover {
+	var boxes []alerts.Placed
+	raised, reached := map[alerts.StationID]bool{}, map[alerts.StationID]bool{}
+	for _, box := range s.members.Stations() {
+		boxes = append(boxes, alerts.Placed{Station: box.ID, Township: box.Township})
+		_, raised[box.ID] = r.StationNames[box.ID]
+		_, reached[box.ID] = slices.BinarySearch(r.Reached, box.ID)
+	}
+	rows := alerts.CoverageOf(boxes, span, raised, reached)
+	for _, listed := range r.Coverage {
+		k, found := slices.BinarySearchFunc(rows, listed.Township, func(c alerts.Cover, name string) int { return strings.Compare(c.Township, name) })
+		if !found && listed.Township != "" {
+			rows = slices.Insert(rows, k, alerts.Cover{Township: listed.Township})
+		}
+	}
+	return rows
 }
 
 // fileOutput is a file to download.

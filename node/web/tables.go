@@ -22,13 +22,22 @@ type Names struct {
 
 	former   []alerts.Coded // categories that Rules no longer has
 	wordings map[string][]api.FormerWording
+	areas    map[string]string // by id
+	members  Members           // knows which box replaced another; may be nil
 }
 
 // displayNames are the names in force, and those that earlier rules had.
-func displayNames(members Members, county County, changes ConfigChanges) Names {
+func displayNames(h homes, county County, changes ConfigChanges) Names {
 	n := Names{Rules: county.Rules(), Stations: map[alerts.StationID]string{}, former: changes.FormerNames(alerts.KindRulesSet), wordings: changes.FormerWordings()}
-	for _, i := range members.Stations() {
+	n.members, n.areas = h.members, map[string]string{}
+	for _, gone := range changes.FormerNames(alerts.KindStationsSet) {
+		n.Stations[alerts.StationID(gone.ID)] = gone.Name.Zh
+	}
+	for _, i := range h.all() {
 		n.Stations[i.ID] = i.Name
+	}
+	for _, g := range county.Territory().Grids() {
+		n.areas[g.ID] = g.Name
 	}
 	return n
 }
@@ -63,7 +72,7 @@ func (n Names) name(by alerts.Dimension, key string) string {
 	case alerts.ByStatus:
 		name = statusNames[alerts.Status(key)]
 	case alerts.ByStation:
-		name = n.Stations[alerts.StationID(key)]
+		name = n.stationName(alerts.StationID(key))
 	}
 	switch {
 	case name != "":
@@ -72,6 +81,15 @@ func (n Names) name(by alerts.Dimension, key string) string {
 		return key
 	}
 	return "未定位"
+}
+
+// stationName is the name of a station, or of the one that replaced it.
+func (n Names) stationName(id alerts.StationID) string {
+	if name := n.Stations[id]; name != "" || n.members == nil {
+		return name
+	}
+	now, _ := n.members.Issuer(id)
+	return cmp.Or(n.Stations[now.Station], "已撤销的站点")
 }
 
 // codeName is the name that a resolution code had at some time; the code itself if the category never had it.
@@ -99,6 +117,16 @@ var figureHeads = []string{
 	"到场件数 Arrived", "到场P50(秒) Arrival P50 (s)", "到场P90(秒) Arrival P90 (s)", "办结件数 Closed", "办结P50(秒) Closing P50 (s)", "办结P90(秒) Closing P90 (s)",
 }
 
+// verdictHeads follow the other columns of figures and of incidents.
+var verdictHeads = []string{
+	"首次满意 First satisfied", "首次基本满意 First partly", "首次不满意 First unsatisfied", "首次未表态 First no opinion",
+	"最后满意 Last satisfied", "最后基本满意 Last partly", "最后不满意 Last unsatisfied", "最后未表态 Last no opinion",
+}
+
+func verdictCells(first, last alerts.Verdicts) []any {
+	return []any{first.Satisfied, first.Partly, first.Unsatisfied, first.NoOpinion, last.Satisfied, last.Partly, last.Unsatisfied, last.NoOpinion}
+}
+
 // FigureTable is a report as one table: totals, the groups of each dimension, and counts of sealed categories.
 func FigureTable(r alerts.Report, n Names) sheet.Table {
 	tallies := n.Rules.Tallies
@@ -106,6 +134,7 @@ func FigureTable(r alerts.Report, n Names) sheet.Table {
 	for _, row := range tallies {
 		t.Headers = append(t.Headers, row.Name.Zh+" "+row.Name.En)
 	}
+	t.Headers = append(t.Headers, verdictHeads...)
 	for _, g := range r.Groupings {
 		for _, row := range g.Groups {
 			t.Rows = append(t.Rows, figureRow(dimensionNames[g.By], n.name(g.By, row.Key), row.Key, row.Figures, tallies))
@@ -117,6 +146,9 @@ func FigureTable(r alerts.Report, n Names) sheet.Table {
 			row[3] = *f.Incidents
 		}
 		t.Rows = append(t.Rows, row)
+	}
+	if r.Drills+r.Duplicates > 0 {
+		t.Rows = append(t.Rows, []any{"未计入", "演练", "", r.Drills}, []any{"未计入", "并案", "", r.Duplicates})
 	}
 	return t
 }
@@ -136,7 +168,7 @@ func figureRow(by, name, key string, f alerts.Figures, tallies []alerts.Tally) [
 	for _, t := range tallies {
 		row = append(row, f.Tallies[t.ID])
 	}
-	return row
+	return append(row, verdictCells(f.FirstVerdicts, f.LastVerdicts)...)
 }
 
 // CoverTable is the coverage of stations by township.
@@ -148,11 +180,11 @@ func CoverTable(r alerts.Report) sheet.Table {
 	return t
 }
 
-var historyHeads = []string{
+var historyHeads = slices.Concat([]string{
 	"编号 Number", "片区 Cell", "记录序号 Entry", "类别 Category", "等级 Grade", "层级 Level", "状态 Status", "上报站点 Station", "乡镇 Township", "村 Village", "网格 Grid", "地点 Place", "内容 Said",
 	"演练 Drill", "重办次数 Reopened", "上报 Raised", "应答 Answered", "研判 Graded", "派遣 Dispatched", "到场 Arrived", "办结 Resolved", "核查 Verified", "回访 Followed up", "评判 Judged",
-	"结束 Closed", "满意 Satisfied", "基本满意 Partly", "不满意 Unsatisfied", "未表态 No opinion", "事件标识 ID", "结果 Outcome",
-}
+	"结束 Closed", "满意 Satisfied", "基本满意 Partly", "不满意 Unsatisfied", "未表态 No opinion", "事件标识 ID", "结果 Outcome", "网格编号 Grid ID",
+}, verdictHeads)
 
 // historyTable is the result of a search, up to maxExport incidents.
 func (s *historyServer) historyTable(ctx context.Context, c *call, in *SearchInput) (sheet.Table, error) {
@@ -170,11 +202,12 @@ func (s *historyServer) historyTable(ctx context.Context, c *call, in *SearchInp
 	if err != nil {
 		return t, err
 	}
+	list = s.withoutHiddenVerdicts(c.who, search.Figure, list)
 	s.withoutSealedWords(c.who, list)
 	if err := withoutSealedPlaces(ctx, past, list); err != nil {
 		return t, err
 	}
-	return foundTable(list, more, displayNames(s.members, s.county, s.changes)), nil
+	return foundTable(list, more, s.names()), nil
 }
 
 // withoutSealedPlaces leaves only the village of a sealed incident, and of a report that was merged into one: it is about the same house.
@@ -228,10 +261,13 @@ func IncidentTable(incidents []alerts.IncidentSummary, n Names) sheet.Table {
 }
 
 func historyRow(f *alerts.FoundIncident, n Names) []any {
-	number := alerts.Number(f.ID)
+	number, place := alerts.Number(f.ID), f.Place
+	if place != "" && !strings.HasPrefix(place, f.Village) {
+		place = f.Village + " " + place
+	}
 	row := []any{
 		number[:4] + " " + number[4:], string(f.Cell), int(f.Entry), n.name(alerts.ByCategory, f.Category), n.name(alerts.ByGrade, alerts.ByGrade.Key(&f.IncidentSummary)), n.name(alerts.ByLevel, string(f.Level)),
-		n.name(alerts.ByStatus, string(f.Status)), n.name(alerts.ByStation, string(f.Station)), f.Township, f.Village, f.Grid, f.Place, strings.Join(strings.Fields(f.Excerpt), " "),
+		n.name(alerts.ByStatus, string(f.Status)), n.name(alerts.ByStation, string(f.Station)), f.Township, f.Village, cmp.Or(n.areas[f.Grid], f.Grid), place, strings.Join(strings.Fields(f.Excerpt), " "),
 		map[bool]string{true: "演练"}[f.Drill], f.Rounds,
 	}
 	for _, at := range []time.Time{f.Raised, f.Answered, f.Graded, f.Dispatched, f.Arrived, f.Resolved, f.Verified, f.FollowedUp, f.Judged, f.Closed} {
@@ -241,5 +277,6 @@ func historyRow(f *alerts.FoundIncident, n Names) []any {
 		}
 		row = append(row, at.In(alerts.ChinaTime))
 	}
-	return append(row, f.Satisfied, f.Partly, f.Unsatisfied, f.NoOpinion, string(f.ID), n.codeName(f.Category, f.Code, f.Resolved))
+	row = append(row, f.Satisfied, f.Partly, f.Unsatisfied, f.NoOpinion, string(f.ID), n.codeName(f.Category, f.Code, f.Resolved), sheet.Code(f.Grid))
+	return append(row, verdictCells(f.FirstVerdicts, f.LastVerdicts)...)
 }

@@ -19,9 +19,9 @@ func TestReportsAreTablesForPeople(t *testing.T) {
 			"dispute":  {Name: alerts.Text{Zh: "矛盾纠纷"}, Template: alerts.Template{Codes: []alerts.Outcome{{Coded: alerts.Coded{ID: "agreed", Name: alerts.Text{Zh: "调解成功"}}}}}},
 			"domestic": {Name: alerts.Text{Zh: "家庭暴力"}}, "panic": {Name: alerts.Text{Zh: "紧急求助"}},
 		}},
-		Stations: map[alerts.StationID]string{"post": "韩村镇派出所"},
+		Stations: map[alerts.StationID]string{"post": "韩村镇派出所"}, areas: map[string]string{"xinzhuang": "第一网格"},
 	}
-	f := alerts.Figures{Incidents: 2, Open: 1, Resolved: 1, Verdicts: alerts.Verdicts{Partly: 1}, Tallies: map[string]int{"mediated": 1}, Answer: alerts.Spread{N: 2, P50: 12.5, P90: 60}}
+	f := alerts.Figures{Incidents: 2, Open: 1, Resolved: 1, Verdicts: alerts.Verdicts{Partly: 1}, FirstVerdicts: alerts.Verdicts{Unsatisfied: 1}, LastVerdicts: alerts.Verdicts{Partly: 1}, Tallies: map[string]int{"mediated": 1}, Answer: alerts.Spread{N: 2, P50: 12.5, P90: 60}}
 	report := alerts.Report{
 		All: f, Few: []alerts.Few{{Category: "domestic"}, {Category: "panic", Incidents: &five}}, Coverage: []alerts.Cover{{Township: "韩村镇", Stations: 3, Raised: 2, Reached: 1}},
 		Groupings: []alerts.Grouping{
@@ -29,8 +29,8 @@ func TestReportsAreTablesForPeople(t *testing.T) {
 			{By: alerts.ByStation, Groups: []alerts.Group{{Key: "post", Figures: f}, {Key: "gone", Figures: f}}},
 		},
 	}
-	const figures = "2,1,1,0,0,0,0,0,0,0,1,0,0,2,12.5,60,0,,,0,,,0,,,1"
-	csvIs(t, FigureTable(report, names), strings.Join(figureHeads, ",")+",调解成功 Mediated",
+	const figures = "2,1,1,0,0,0,0,0,0,0,1,0,0,2,12.5,60,0,,,0,,,0,,,1,0,0,1,0,0,1,0,0"
+	csvIs(t, FigureTable(report, names), strings.Join(figureHeads, ",")+",调解成功 Mediated,"+strings.Join(verdictHeads, ","),
 		"合计,全部,,"+figures, "类别,矛盾纠纷,dispute,"+figures, "村,未定位,,"+figures, "站点,韩村镇派出所,post,"+figures, "站点,gone,gone,"+figures,
 		"类别（涉密，未计入）,家庭暴力,domestic,<5", "类别（涉密，未计入）,紧急求助,panic,5")
 	csvIs(t, CoverTable(report), "乡镇 Township,站点数 Stations,有上报的站点 Raised,告警送达设备的站点 Reached", "韩村镇,3,2,1")
@@ -42,7 +42,7 @@ func TestReportsAreTablesForPeople(t *testing.T) {
 	m.Code = "agreed"
 	m.Raised = time.Date(2026, 3, 1, 16, 0, 0, 0, time.UTC) // midnight in China
 	csvIs(t, IncidentTable([]alerts.IncidentSummary{m}, names), strings.Join(historyHeads, ","),
-		"6297 8037,yongqing,7,矛盾纠纷,Ⅳ 一般,村,处置中,韩村镇派出所,韩村镇,辛屯村,xinzhuang,'=村西头,,演练,0,2026-03-02 00:00:00,,,,,,,,,,0,0,0,0,6f0ac9f5-4a5e-5f3a-9e0f-6d1f3f7f2a11,调解成功")
+		"6297 8037,yongqing,7,矛盾纠纷,Ⅳ 一般,村,处置中,韩村镇派出所,韩村镇,辛屯村,第一网格,辛屯村 =村西头,,演练,0,2026-03-02 00:00:00,,,,,,,,,,0,0,0,0,6f0ac9f5-4a5e-5f3a-9e0f-6d1f3f7f2a11,调解成功,xinzhuang,0,0,0,0,0,0,0,0")
 }
 
 func TestAnOutcomeIsNamedAsItWasWhenItWasChosen(t *testing.T) {

@@ -13,9 +13,10 @@ const failures = [];
 // The demo has five stations in two townships; a real township has thirty villages, and a county fifteen townships.
 const many = (n, end) => Array.from({ length: n }, (_, k) => `第${k + 1}${end}`);
 const spread = (n) => ({ n, p50: 20 + n, p90: 60 + n });
+const verdicts = (n) => ({ satisfied: n, partly: 0, unsatisfied: 1, no_opinion: 0 });
 const figures = (n) => ({
   matters: n, open: 0, resolved: n, void: 0, cancelled: 0, reopened: 0, verified: n, followed_up: n, judged: n,
-  verdicts: { satisfied: n, partly: 0, unsatisfied: 0, no_opinion: 0 },
+  verdicts: verdicts(n), first_verdicts: verdicts(n), last_verdicts: verdicts(n),
   tallies: { mediated: n, court: n % 2 },
   answer: spread(n), dispatch: spread(n), arrival: spread(n), closing: spread(n),
 });
@@ -27,6 +28,8 @@ async function history(theme, townships, villages) {
   const group = (by, keys) => ({ by, groups: keys.map((key, k) => ({ key, figures: figures(k + 1) })) });
   const grids = towns.flatMap((township, t) => many(villages, '村').map((name, v) => ({ id: `${t}-${v}`, name, township, place: { lon: 110 + v, lat: 30 + t }, radius: 500 })));
   await page.route('**/v1/grids', (route) => route.fulfill({ json: { grids, landmarks: [] } }));
+  const listed = grids.map(({ name, township }, k) => ({ name, township, matters: k, lacks: k ? [] : ['people'], unheard: !k }));
+  await page.route('**/v1/reports/villages?*', (route) => route.fulfill({ json: { villages: listed, bases: {} } }));
   await page.route('**/v1/reports/figures?*', (route) =>
     route.fulfill({ json: { all: figures(400), as_of: [], coverage: [], drills: 0, duplicates: 0, few: [], groupings: [group('township', towns), group('village', many(villages, '村'))] } }),
   );

@@ -139,6 +139,11 @@ inSmallCounty((seats) => {
     await auditor.getByRole('row', { name: /^辛屯村/ }).getByRole('button', { name: '3', exact: true }).click();
     await auditor.getByRole('status').getByText('3 件', { exact: true }).waitFor();
     await auditor.getByRole('button', { name: '返回月报' }).click();
+    await auditor.getByRole('listitem').filter({ hasText: '无诉讼村街' }).getByRole('button', { name: '有记录的村街 2 个' }).waitFor();
+    await auditor.getByRole('button', { name: /^还没建成 \d+ 个$/ }).click();
+    await auditor.getByRole('region', { name: '还没建成' }).getByRole('cell', { name: '人员' }).first().waitFor();
+    const [file] = await Promise.all([auditor.waitForEvent('download'), auditor.getByRole('button', { name: '下载月报表' }).click()]);
+    assert.match(file.suggestedFilename(), /^韩村镇 \d{4}-\d\d 月报\.xlsx$/);
     assert.deepEqual(await violations(auditor), []);
     for (const size of [wide, narrow]) {
       await auditor.setViewportSize(size.viewport);
@@ -146,7 +151,10 @@ inSmallCounty((seats) => {
       await auditor.getByRole('button', { name: '7 件事里' }).waitFor();
       await shot(auditor, 'words-month');
       await auditor.getByRole('button', { name: '统计', exact: true }).click();
-      for (const set of ['件数', '核查与评判', '办成的事', '用时']) {
+      await auditor.getByRole('row', { name: /^辛屯村 3/ }).getByRole('button', { name: '2', exact: true }).click();
+      await auditor.getByRole('status').getByText('2 件', { exact: true }).waitFor();
+      await auditor.getByRole('button', { name: '返回统计' }).click();
+      for (const set of ['件数', '核查与评判', '首次与最后评价', '办成的事', '用时']) {
         await auditor.getByRole('button', { name: set }).click();
         const heads = auditor.getByRole('region', { name: '合计' }).getByRole('columnheader');
         for (const head of await heads.all()) assert.ok((await head.boundingBox()).height < 64, `a heading of ${set} takes two lines at most`);
@@ -229,6 +237,7 @@ inSmallCounty((seats) => {
     await page.getByLabel('姓名或来源地址').fill('金');
     await page.keyboard.press('Enter');
     await rows.filter({ hasText: '添加人员' }).first().waitFor({ state: 'detached' });
-    assert.match(await rows.textContent(), /金.*导出.*警情列表.*成功.*127\.0\.0\.1/s);
+    assert.match(await rows.first().textContent(), /金.*导出.*警情列表.*成功.*127\.0\.0\.1/s);
+    assert.match(await rows.last().textContent(), /金.*导出.*月报表/s);
   });
 });

@@ -21,6 +21,7 @@ import (
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/people"
 	"hivemesh/node/internal/view"
+	"hivemesh/node/internal/villages"
 )
 
 const (
@@ -161,7 +162,12 @@ func Tables(c *config.County, r *alerts.Rules, territory *alerts.Territory) hist
 	if err != nil { // cannot happen: plain data always encodes
 		panic("node: the county's tables do not encode: " + err.Error())
 	}
-	t := history.Tables{Version: fmt.Sprintf("%x", sha256.Sum256(encoded)), Rules: r, Locality: func(i *alerts.Incident) alerts.Locality { return c.Locality(territory, i) }}
+	t := history.Tables{Version: fmt.Sprintf("%x", sha256.Sum256(encoded)), Rules: r}
+	all := villages.New(territory, c.Listed())
+	t.Locality = func(i *alerts.Incident) alerts.Locality {
+		home, _ := c.Place(i.Home())
+		return all.Complete(c.Locality(territory, i), home.ID)
+	}
 	for _, s := range c.Stations {
 		t.Stations = append(t.Stations, alerts.Placed{Station: s.ID, Township: s.Township})
 	}

@@ -360,7 +360,7 @@
     {#if listed.length}{#key opened}<MarkList {county} incidents={listed} select={pick} close={() => (opened = [])} />{/key}{/if}
   {/if}
   {#if base && info}<p class="note">{info.credit || info.title}</p>
-  {:else if !still}<p class="note">{say(info ? 'map.fetching' : 'map.schematic')}</p>{/if}
+  {:else if !still}<p class="note">{say(info ? 'map.fetching' : county.grids.outlines?.length ? 'map.borders' : 'map.schematic')}</p>{/if}
 </section>
 
 <style>

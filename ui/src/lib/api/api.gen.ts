@@ -3766,7 +3766,7 @@ export interface Cover {
    */
   reached: number;
   /**
-   * all stations of the township
+   * the township's stations that have a box
    */
   stations: number;
   township: string;
@@ -4196,6 +4196,7 @@ export interface Figures {
   cancelled: number;
   closing: Spread;
   dispatch: Spread;
+  first_verdicts: Verdicts;
   /**
    * of the resolved: the reporter was called
    */
@@ -4204,6 +4205,7 @@ export interface Figures {
    * of the resolved: the verdicts were counted
    */
   judged: number;
+  last_verdicts: Verdicts;
   /**
    * raised in the span
    */
@@ -4672,12 +4674,14 @@ export interface HistoryIncident {
    * index of its first entry in the cell's record
    */
   entry: number;
+  first_verdicts: Verdicts;
   followed_up_at?: string;
   grade: 1 | 2 | 3 | 4;
   graded_at?: string;
   grid?: string;
   id: string;
   judged_at?: string;
+  last_verdicts: Verdicts;
   level: 'village' | 'township' | 'county';
   merged_into?: string;
   moved_to?: string;
@@ -4748,6 +4752,10 @@ export interface HistoryResponse {
    * there are older incidents: pass this as after
    */
   next?: string;
+  /**
+   * incidents left out of a list by verdict, because the reader handled them and they are not judged yet
+   */
+  withheld?: number;
 }
 export interface HistoryStep {
   /**
@@ -6065,6 +6073,41 @@ export interface ModemTest {
   running: boolean;
   steps: ModemStep[];
 }
+export interface MonthVillagesResponse {
+  /**
+   * by tally, the categories whose incidents are its denominator; absent: all
+   */
+  bases: {
+    [k: string]: string[] | null;
+  };
+  /**
+   * this station lacks the record of some of them
+   */
+  partial?: boolean;
+  /**
+   * those wholly in the reader's area
+   */
+  villages: VillageMonth[];
+}
+export interface VillageMonth {
+  /**
+   * people: a grid worker, grid leader, informant or cadre; grids: one in the territory; way: a box, or a report code that phones can open
+   */
+  lacks: ('people' | 'grids' | 'way')[];
+  matters: number;
+  name: string;
+  /**
+   * as in the figures
+   */
+  tallies?: {
+    [k: string]: number;
+  };
+  township: string;
+  /**
+   * an alarm's first wave would find no box and nobody at home there
+   */
+  unheard?: boolean;
+}
 export interface MoveView {
   /**
    * kinds of station where it is allowed; absent: all
@@ -6846,6 +6889,16 @@ export interface Report {
    * the reader is limited to areas, and only those are counted
    */
   limited?: boolean;
+  /**
+   * the stations where an alarm reached a device, sorted
+   */
+  reached?: string[];
+  /**
+   * names of the groups by station, also of stations that are gone
+   */
+  station_names?: {
+    [k: string]: string;
+  };
 }
 export interface Standpoint {
   cell: string;

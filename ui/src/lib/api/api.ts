@@ -133,6 +133,7 @@ export type { TerritoryChoices, TerritoryPreview } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';
 /** Types for the history page. */
 export type { Figures, Grouping, HistoryIncident, HistoryResponse as HistoryPage, HistoryStep, HistoryStepsResponse as HistorySteps, Report, Spread } from './api.gen';
+export type { MonthVillagesResponse as VillageReport, VillageMonth } from './api.gen';
 /** The response to signing in. GET /v1/session omits the token. */
 export type SessionAnswer = SessionBody & { token: string };
 /** What a station says about itself before anybody has signed in. */

@@ -2,7 +2,7 @@
   import { say } from '../../words/words.svelte';
   import type { Listed } from './month';
 
-  // A figure of the monthly report, which opens its list. Zero has none.
+  // A figure, which opens its list. Zero has none.
   const { of, text = String(of.n), open }: { of: Listed; text?: string; open: (of: Listed) => void } = $props();
 </script>
 

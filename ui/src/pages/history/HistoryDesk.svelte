@@ -17,7 +17,7 @@
   import Month from './Month.svelte';
   import Printed from './Printed.svelte';
   import Reads from './Reads.svelte';
-  import { coveragePath, figuresPath, findPath, nothing, type Asked } from './query';
+  import { coveragePath, figuresPath, findPath, nothing, spanOf, type Asked } from './query';
 
   const { client, session }: { client: Client; session: Session } = $props();
 
@@ -33,6 +33,8 @@
   let categories = $state.raw<Category[]>([]);
   let tallies = $state.raw<Tally[]>([]);
   let stations = $state.raw<StationInfo[]>([]);
+  /** The stations that have a box. */
+  let boxes = $state.raw<StationInfo[]>([]);
   let cells = $state.raw<Cell[]>([]);
   /** Whether the county's names have come, or failed to. */
   let named = $state(false);
@@ -83,13 +85,13 @@
     void loadRoles(client);
     const [rules, known, territory, all] = await Promise.all([
       client.get<{ categories: Category[]; tallies?: Tally[]; former?: Coded[] }>('/v1/rules').catch(() => ({ categories: [], tallies: [], former: [] })),
-      client.get<{ stations: StationInfo[] }>('/v1/stations').catch(() => ({ stations: [] })),
+      client.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations').catch(() => ({ stations: [], planned: [] })),
       client.get<Grids>('/v1/grids').catch(() => ({ grids: [] as Grids['grids'] })),
       client.get<{ cells: Cell[] }>('/v1/cells').catch(() => ({ cells: [] })),
     ]);
     learnFormer(rules.former);
-    [categories, tallies, stations, grids] = [rules.categories, rules.tallies ?? [], known.stations, territory.grids];
-    [cells, named] = [all.cells, true];
+    [categories, tallies, stations, grids] = [rules.categories, rules.tallies ?? [], [...known.stations, ...(known.planned ?? [])], territory.grids];
+    [boxes, cells, named] = [known.stations, all.cells, true];
     await ask();
   });
 </script>
@@ -136,7 +138,7 @@
       <button type="button" onclick={() => save(coveragePath(shown), 'coverage.csv')}>{say('history.file.coverage')}</button>
       <button type="button" onclick={() => save(figuresPath(shown, '.xlsx'), 'figures.xlsx')}>{say('history.file', { kind: 'xlsx' })}</button>
     </p>
-    <Figures {report} {categories} {tallies} {stations} {cells} />
+    <Figures {client} span={spanOf(shown)} {report} {categories} {tallies} {stations} {boxes} {cells} />
   {/if}
 </main>
 

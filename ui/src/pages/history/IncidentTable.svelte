@@ -8,6 +8,7 @@
   import Written from '../../parts/Written.svelte';
   import { officialWords, stationName } from '../../words/phrases';
   import { isKey, say, sayName } from '../../words/words.svelte';
+  import { ends, ratings, verdictsOf } from './month';
   import { took } from './query';
   import EraseTexts from './EraseTexts.svelte';
   import { reason } from './reason';
@@ -60,11 +61,7 @@
   };
   const category = (id: string): string => officialWords(categories.find((c) => c.id === id), id);
   const station = (id: string): string => stationName(stations, id);
-  const verdict = (m: HistoryIncident): string =>
-    (['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const)
-      .filter((v) => m.verdicts[v])
-      .map((v) => `${say(`rating.${v}`)} ${m.verdicts[v]}`)
-      .join(' ') || '–';
+  const counts = (of: HistoryIncident['verdicts']): string => ratings.filter((v) => of[v]).map((v) => `${say(`rating.${v}`)} ${of[v]}`).join(' ') || '–';
 </script>
 
 <p role="status">{say(more ? 'history.count.more' : 'history.count', { n: incidents.length })}</p>
@@ -103,7 +100,12 @@
           <td class="figures">{between(m.raised_at, m.dispatched_at)}</td>
           <td class="figures">{between(m.dispatched_at, m.arrived_at)}</td>
           <td class="figures">{between(m.raised_at, m.resolved_at)}</td>
-          <td>{verdict(m)}</td>
+          <td>
+            {counts(m.verdicts)}
+            {#if counts(m.first_verdicts) !== counts(m.last_verdicts)}
+              {#each ends as end (end)}<div class="quiet">{say(`month.verdicts.${end}`)} {counts(verdictsOf(m, end))}</div>{/each}
+            {/if}
+          </td>
         </tr>
         {#if opened === m.id}
           <tr>

@@ -3,15 +3,17 @@
   import { clock } from '../../lib/time/clock.svelte';
   import { keepFile } from '../../lib/browser/file';
   import type { Session } from '../../lib/session/session.svelte';
+  import { officialWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { asked, behind, earlier, listed, monthOf, numbers, opensEarlier, places, results, stepped, unanswered, type Listed, type Number as Figure, type Sheet } from './month';
-  import MonthList from './MonthList.svelte';
+  import { asked, behind, earlier, ends, listed, monthOf, monthPath, numbers, opensEarlier, percent, places, rated, results, stepped, unanswered, verdictsOf, type Listed, type Number as Figure, type Sheet } from './month';
+  import FigureList from './FigureList.svelte';
   import MonthSummary from './MonthSummary.svelte';
+  import MonthVillages from './MonthVillages.svelte';
   import PlaceTable from './PlaceTable.svelte';
   import { figuresPath, took } from './query';
   import { reason } from './reason';
-  import type { Category, Client, Grids, Report, StationInfo, Tally } from './types';
+  import type { Category, Client, Grids, Report, StationInfo, Tally, VillageReport } from './types';
 
   // The monthly report for those responsible for a place, on one sheet of paper. It covers places, never people.
   const {
@@ -20,7 +22,7 @@
 
   let month = $state(monthOf(clock.now));
   let place = $state<string>();
-  let reports = $state.raw<{ sheet: Sheet; now: Report; before: Report }>();
+  let reports = $state.raw<{ sheet: Sheet; now: Report; before: Report } & VillageReport>();
   /** The figure whose list is open, and its button. */
   let list = $state.raw<Listed>();
   let opener: HTMLElement | null = null;
@@ -28,7 +30,7 @@
   let opening = true;
   let trouble = $state('');
 
-  const townships = $derived([...new Set(grids.map((g) => g.township))].sort((a, b) => a.localeCompare(b, 'zh')));
+  const townships = $derived([...new Set([...grids, ...stations].map((g) => g.township).filter(Boolean))].sort((a, b) => a.localeCompare(b, 'zh')));
   const own = $derived(session.person?.roles.includes('county_centre') ? '' : (stations.find((s) => s.id === session.person?.home)?.township ?? ''));
   const township = $derived(place ?? own);
   const everywhere = $derived(say(reports?.now.limited ? 'month.mine' : 'month.county'));
@@ -41,10 +43,10 @@
   async function load(sheet: Sheet): Promise<void> {
     const report = (of: Sheet): Promise<Report> => client.get<Report>(figuresPath(asked(of.month, of.township)));
     try {
-      const [now, before] = await Promise.all([report(sheet), report(earlier(sheet))]);
+      const [now, before, villages] = await Promise.all([report(sheet), report(earlier(sheet)), client.get<VillageReport>(monthPath('villages', sheet))]);
       if (sheet.month !== month || sheet.township !== township) return;
       if (opening && month === monthOf(clock.now) && opensEarlier(clock.now, now, before)) month = stepped(month, -1);
-      else reports = { sheet, now, before };
+      else reports = { sheet, now, before, ...villages };
       [opening, trouble] = [false, ''];
     } catch (e) {
       trouble = reason(e);
@@ -52,6 +54,15 @@
   }
 
   $effect(() => void load({ month, township }));
+
+  async function save(kind: 'csv' | 'xlsx'): Promise<void> {
+    const name = `${township || everywhere} ${month} ${say('month.tab')}.${kind}`;
+    try {
+      keepFile(await client.file(monthPath(`month.${kind}`, { month, township })), name);
+    } catch (e) {
+      trouble = reason(e);
+    }
+  }
 
   function open(of: Listed): void {
     [list, opener] = [of, document.activeElement as HTMLElement | null];
@@ -64,12 +75,11 @@
     await load({ month, township }); // the list was newer than the figures
   }
 
-  const rows = $derived(reports ? places(reports.now, reports.before, reports.sheet.township, grids, stations) : []);
-  const outcomes = $derived(reports ? results(tallies, reports.now, reports.before, reports.sheet.township, grids) : []);
-  /** How many of the busiest places, and of those without a station, are listed; the table has all. */
+  const rows = $derived(reports ? places(reports.now, reports.before, reports.sheet.township, reports.villages) : []);
+  const outcomes = $derived(reports ? results(tallies, reports.now, reports.before, reports.bases) : []);
+  /** How many of the busiest places are listed; the table has all. */
   const longest = 6;
   const busiest = $derived(rows.filter((v) => v.now?.matters).slice(0, longest));
-  const uncovered = $derived(rows.filter((v) => v.uncovered).map((v) => v.name));
   const most = $derived(Math.max(1, ...busiest.map((v) => v.now?.matters ?? 0)));
   const head = $derived(say(township ? 'history.village' : 'history.township'));
 
@@ -86,10 +96,16 @@
     return say('month.change', { by: `${n.change > 0 ? '+' : '−'}${by}` });
   }
 
+  const partWords = (of: Listed): string => say(`month.part.${of.figure as 'resolved' | 'matters' | 'answered' | 'satisfied' | 'rated'}`, { n: of.n });
+  const kinds = (ids: string[]): string => ids.map((id) => officialWords(categories.find((c) => c.id === id), id)).join(say('month.and')) || say('month.of.matters');
   const better = (n: Figure): boolean => !!n.change && n.change > 0 === n.more;
 </script>
 
-{#if list}<MonthList {client} of={list} heading={title(list.sheet)} {categories} {stations} {close} />{/if}
+{#snippet parts(all: Listed[])}
+  {#each all as of, k (of.figure)}{k ? '/' : ''}<Count {of} text={partWords(of)} {open} />{/each}
+{/snippet}
+
+{#if list}<FigureList {client} of={list} heading={title('month' in list.sheet ? list.sheet : { month, township })} {categories} {stations} {close} />{/if}
 <section class="month" aria-labelledby="month" hidden={!!list}>
   <div class="head">
     <h2 id="month">{title(reports?.sheet ?? { month, township })}</h2>
@@ -101,13 +117,15 @@
         {#each townships as t (t)}<option value={t}>{t}</option>{/each}
       </select>
       <button type="button" onclick={() => window.print()}>{say('history.print')}</button>
-      <button type="button" onclick={async () => keepFile(await client.file(figuresPath(asked(month, township), '.xlsx')), `${month}.xlsx`)}>{say('month.table')}</button>
+      <button type="button" onclick={() => save('xlsx')}>{say('month.table')}</button>
+      <button type="button" onclick={() => save('csv')}>{say('history.file', { kind: 'CSV' })}</button>
     </div>
   </div>
   {#if trouble}<p role="alert">{say('history.trouble', { why: trouble })}</p>{/if}
   {#if reports}
     {@const { sheet, now, before } = reports}
     <MonthSummary {sheet} {now} {before} {categories} {open} />
+    {#if reports.partial}<p class="notice">{say('month.partial')}</p>{/if}
     <ul class="numbers">
       {#each numbers(sheet, now, before) as n (n.name)}
         <li class="card">
@@ -115,34 +133,42 @@
           <strong class="figures">{shown(n)}</strong>
           {#if n.value !== undefined}
             <span class="parts quiet figures">
-              {#each n.of as of, k (of.figure)}{k ? '/' : ''}<Count {of} text={say(n.name === 'satisfied' ? 'month.verdicts' : 'history.count', { n: of.n })} {open} />{/each}
+              {@render parts(n.of)}
             </span>
           {/if}
-          {#if n.name === 'answer' && unanswered(now)}<span class="quiet figures">{say('month.unanswered', { n: unanswered(now) })}</span>{/if}
+          {#if n.name === 'answer' && unanswered(now)}
+            <span class="quiet figures"><Count of={listed(sheet, 'unanswered', unanswered(now))} text={say('month.unanswered', { n: unanswered(now) })} {open} /></span>
+          {:else if n.name === 'satisfied' && now.all.verdicts.unsatisfied}
+            {@const of = listed(sheet, 'unsatisfied', now.all.verdicts.unsatisfied)}
+            <span class="quiet figures"><Count {of} text={say('month.unsatisfied', { n: of.n })} {open} /></span>
+          {/if}
           <span class:better={better(n)} class="quiet figures">{changed(n)}</span>
         </li>
       {/each}
     </ul>
-    {#if outcomes.length}
+    {#if outcomes.length || rated(now.all.verdicts)}
       <ul class="card results" aria-label={say('month.results')}>
         {#each outcomes as r (r.id)}
           {@const name = r.name[chosen.language]}
+          {@const what = kinds(r.categories)}
           <li>
             <span>{name}</span>
             <strong class="figures"><Count of={listed(sheet, 'tally', r.now, { tally: r.id }, name)} {open} /></strong>
+            <span class="quiet figures">/ <Count of={listed(sheet, 'tally_base', r.base, { tally: r.id }, what)} text={say('month.kind', { what, n: r.base })} {open} /> ·</span>
             <span class="quiet figures"><Count of={listed(earlier(sheet), 'tally', r.before, { tally: r.id }, name)} text={say('month.was', { n: r.before })} {open} /></span>
           </li>
-          {#if r.none}
-            <li>
-              <details>
-                <summary><span>{r.none.name[chosen.language]}</span> <strong class="figures">{r.none.villages.length}</strong></summary>
-                <ul>{#each r.none.villages as village (village)}<li>{village}</li>{/each}</ul>
-              </details>
-            </li>
-          {/if}
+        {/each}
+        {#each rated(now.all.verdicts) ? ends : [] as end (end)}
+          {@const v = verdictsOf(now.all, end)}
+          <li>
+            <span>{say(`month.verdicts.${end}`)}</span>
+            <strong class="figures">{percent(v.satisfied, rated(v))}</strong>
+            <span class="quiet figures">{@render parts([listed(sheet, 'satisfied', v.satisfied, { end }), listed(sheet, 'rated', rated(v), { end })])}</span>
+          </li>
         {/each}
       </ul>
     {/if}
+    {#if reports.villages.length}<MonthVillages {sheet} villages={reports.villages} {tallies} {open} />{/if}
     <div class="card places list">
       <h3>{say('month.busiest')} <span class="quiet">{say('month.villages.why')}</span></h3>
       <ul>
@@ -155,7 +181,6 @@
           </li>
         {/each}
       </ul>
-      {#if uncovered.length}<p class="quiet">{say('month.deaf', { where: uncovered.slice(0, longest).join('、'), n: uncovered.length })}</p>{/if}
     </div>
     <div class="card places">
       <h3>{say('month.places')}</h3>
@@ -203,7 +228,8 @@
   }
   .results {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(210px, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 26em), 1fr));
+    align-items: baseline;
     gap: 6px 24px;
     margin-top: 18px;
     padding: 14px 22px;
@@ -211,16 +237,6 @@
   .results strong {
     margin: 0 4px;
     font-size: 1.3em;
-  }
-  .results > li {
-    line-height: 44px;
-  }
-  .results :global(button),
-  details li {
-    line-height: 1.5;
-  }
-  summary {
-    cursor: pointer;
   }
   .pair {
     display: grid;
@@ -319,17 +335,12 @@
       font-size: 24px;
     }
     .results {
-      grid-template-columns: repeat(4, auto);
+      grid-template-columns: repeat(2, auto);
       gap: 0 12px;
       margin-top: 8px;
       padding: 6px 10px;
-      font-size: 13px;
-    }
-    .results > li {
-      line-height: inherit;
-    }
-    summary {
-      display: block;
+      font-size: 12px;
+      line-height: 1.2;
     }
     .card {
       border: 1px solid #999;

@@ -1,12 +1,11 @@
 <script lang="ts">
-  import { keepFile } from '../../lib/browser/file';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { behind, cell, csv, earlier, inOrder, listed, type Column, type Listed, type Place, type Sheet } from './month';
+  import { behind, cell, earlier, inOrder, listed, rated, type Column, type Listed, type Place, type Sheet } from './month';
   import { took } from './query';
   import type { FigureRow, Tally } from './types';
 
-  // The places of a month compared with the previous month, to sort, print and download.
+  // The places of a month compared with the previous month, to sort and print.
   const {
     sheet, places, all, before, tallies, head, list, open,
   }: {
@@ -16,7 +15,7 @@
   /** How many rows fit on an A4 sheet below the summary. */
   const onPaper = 31;
   const columns = ['matters', 'resolved', 'answer', 'satisfied'] as const;
-  const words = { matters: 'history.n.matters', resolved: 'month.done', answer: 'month.answer', satisfied: 'month.satisfied' } as const;
+  const words = { matters: 'history.n.matters', resolved: 'month.done', answer: 'month.answer', satisfied: 'month.satisfied.of' } as const;
 
   let by = $state<Column>('matters');
   let down = $state(true);
@@ -31,19 +30,11 @@
   function shown(f: FigureRow | undefined, column: (typeof columns)[number]): string {
     const n = cell(f, column);
     if (n === undefined) return '–';
-    return column === 'answer' ? took(n) : column === 'satisfied' ? `${n}%` : String(n);
-  }
-
-  function file(): Blob {
-    const row = (p: Pick<Place, 'name' | 'now' | 'before'>): (string | number | undefined)[] => [
-      p.name, ...columns.flatMap((c) => [cell(p.now, c), cell(p.before, c)]), ...tallies.map((t) => p.now?.tallies?.[t.id] ?? 0),
-    ];
-    const heads = columns.flatMap((c) => [`${say(words[c])} ${say('month.this')}`, `${say(words[c])} ${say('month.before')}`]);
-    return csv([[head, ...heads, ...tallies.map((t) => t.name[chosen.language])], row({ name: say('month.sum'), now: all, before }), ...rows.map(row)]);
+    return column === 'answer' ? took(n) : f && column === 'satisfied' ? `${f.verdicts.satisfied}/${rated(f.verdicts)}` : String(n);
   }
 </script>
 
-{#snippet figures(p: Omit<Place, 'uncovered'>)}
+{#snippet figures(p: Place)}
   {#each columns as c (c)}
     <td class="figures"><Count of={behind(sheet, p, p.now, c)} text={shown(p.now, c)} open={list} /></td>
     <td class="figures quiet"><Count of={behind(earlier(sheet), p, p.before, c)} text={shown(p.before, c)} open={list} /></td>
@@ -73,7 +64,6 @@
         <tr class:beyond={k >= onPaper}>
           <th scope="row">
             {#if open && !p.only.lacks}<button type="button" class="plain place" onclick={() => open(p.name)}>{p.name}</button>{:else}{p.name}{/if}
-            {#if p.uncovered}<span class="quiet">{say('month.nostation')}</span>{/if}
           </th>
           {@render figures(p)}
         </tr>
@@ -82,7 +72,6 @@
   </table>
 </div>
 {#if rows.length > onPaper}<p class="more">{say('month.more', { n: rows.length - onPaper })}</p>{/if}
-<button type="button" class="file" onclick={() => keepFile(file(), `${sheet.month}.csv`)}>{say('history.file', { kind: 'CSV' })}</button>
 
 <style>
   table {
@@ -126,9 +115,6 @@
   .sum > * {
     font-weight: 700;
   }
-  .file {
-    margin-top: 12px;
-  }
   .more {
     display: none;
   }
@@ -149,9 +135,9 @@
     }
     th,
     td {
-      padding: 1px 6px;
+      padding: 0 6px;
       border-color: #999;
-      line-height: 1.4;
+      line-height: 1.3;
     }
     thead button,
     .place {
@@ -159,8 +145,7 @@
       padding: 0;
     }
     thead button span,
-    .beyond,
-    .file {
+    .beyond {
       display: none;
     }
     .more {

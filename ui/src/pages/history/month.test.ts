@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { asked, csv, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, places, results, rowsOf, stepped, unanswered } from './month';
-import type { FigureRow, HistoryIncident, Report, StationInfo } from './types';
+import { asked, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, percent, places, results, rowsOf, stepped, unanswered } from './month';
+import type { FigureRow, HistoryIncident, Report, VillageMonth } from './types';
+import { villageShares } from './villages';
 
+const village = (name: string, v: Partial<VillageMonth> = {}): VillageMonth => ({ name, township: '韩村镇', matters: 0, lacks: [], ...v });
+const unrated = { satisfied: 0, partly: 0, unsatisfied: 0, no_opinion: 0 };
 const figures = (f: Partial<FigureRow>): FigureRow => ({
   matters: 0, open: 0, resolved: 0, void: 0, cancelled: 0, reopened: 0, verified: 0, followed_up: 0, judged: 0,
-  verdicts: { satisfied: 0, partly: 0, unsatisfied: 0, no_opinion: 0 },
+  verdicts: unrated, first_verdicts: unrated, last_verdicts: unrated,
   answer: { n: 0, p50: 0, p90: 0 }, dispatch: { n: 0, p50: 0, p90: 0 }, arrival: { n: 0, p50: 0, p90: 0 }, closing: { n: 0, p50: 0, p90: 0 },
   ...f,
 });
@@ -22,10 +25,9 @@ describe('the monthly report', () => {
     expect([opensEarlier(fifth, some, some), opensEarlier(sixth, some, some), opensEarlier(sixth, none, some), opensEarlier(fifth, some, none)]).toEqual([true, false, true, false]);
   });
 
-  it('has a row for incidents in no village, and none for villages outside the area of the reader', () => {
-    const grids = [{ id: 'a', name: '东营村', township: '韩村镇', place: { lon: 116, lat: 39 }, radius: 500 }];
+  it('has a row for incidents in no village', () => {
     const now = { ...report({}, { village: { '': { matters: 2 } } }), limited: true };
-    const rows = places(now, report({}), '韩村镇', grids, []);
+    const rows = places(now, report({}), '韩村镇', []);
     expect(rows.map((p) => [p.name, p.now?.matters])).toEqual([['未定位', 2]]);
     const query = new URL(listPath(listed(sheet, 'open', 2, rows[0]?.only)), 'http://x').searchParams;
     expect(Object.fromEntries(query)).toMatchObject({ from: '2026-11-01', to: '2026-11-30', township: '韩村镇', figure: 'open', lacks: 'village' });
@@ -33,7 +35,10 @@ describe('the monthly report', () => {
 
   it('lists each verdict where a figure counts verdicts', () => {
     const quarrel = { verdicts: { satisfied: 2, partly: 0, unsatisfied: 1, no_opinion: 1 } } as HistoryIncident;
-    expect((['matters', 'rated', 'satisfied'] as const).map((figure) => rowsOf({ figure }, [quarrel]).length)).toEqual([1, 3, 2]);
+    expect((['matters', 'rated', 'satisfied'] as const).map((figure) => rowsOf({ figure, only: {} }, [quarrel]).length)).toEqual([1, 3, 2]);
+    const first = listed(sheet, 'rated', 1, { end: 'first' });
+    expect(rowsOf(first, [{ ...quarrel, first_verdicts: { ...unrated, unsatisfied: 1 } }])).toHaveLength(1);
+    expect(listPath(first)).toContain('figure=first_rated');
   });
 
   it('covers a month in the time zone of the county', () => {
@@ -58,36 +63,30 @@ describe('the monthly report', () => {
     expect(grown(now, report({}))).toBeUndefined();
   });
 
-  it('lists villages with the previous month, including those without coverage', () => {
-    const grid = (name: string, lon: number) => ({ id: name, name, township: '韩村镇', place: { lon, lat: 39.3 }, radius: 500 });
-    const stations = [{ id: 'a', place: { lon: 116.5, lat: 39.301 } }] as StationInfo[];
-    const grids = [grid('东营村', 116.6), grid('辛屯村', 116.5), grid('张永村', 116.7)];
+  it('lists villages with the previous month, including those without incidents', () => {
+    const villages = ['东营村', '辛屯村', '张永村'].map((name) => village(name));
     const now = report({}, { village: { 张永村: { matters: 2 }, 辛屯村: { matters: 5 } } });
-    const list = places(now, report({}, { village: { 张永村: { matters: 7 }, 旧村: { matters: 1 } } }), '韩村镇', grids, stations);
-    expect(list.map((v) => [v.name, v.now?.matters, v.before?.matters, v.uncovered])).toEqual([
-      ['辛屯村', 5, undefined, false], ['张永村', 2, 7, true], ['东营村', undefined, undefined, true], ['旧村', undefined, 1, false],
-    ]);
-    expect(places(report({}), report({}), '', grids, stations).map((v) => [v.name, v.uncovered])).toEqual([['韩村镇', false]]);
+    const list = places(now, report({}, { village: { 张永村: { matters: 7 }, 旧村: { matters: 1 } } }), '韩村镇', villages);
+    expect(list.map((v) => [v.name, v.now?.matters, v.before?.matters])).toEqual([['辛屯村', 5, undefined], ['张永村', 2, 7], ['东营村', undefined, undefined], ['旧村', undefined, 1]]);
+    expect(places(report({}), report({}), '', villages).map((v) => v.name)).toEqual(['韩村镇']);
   });
 
-  it('counts the results that the county asks for, and villages without any', () => {
-    const grid = (name: string, township: string) => ({ id: name, name, township, place: { lon: 116, lat: 39.3 }, radius: 500 });
-    const grids = [grid('东营村', '韩村镇'), grid('辛屯村', '韩村镇'), grid('北曹家务村', '曹家务乡')];
-    const now = report({ tallies: { court: 2 } }, { village: { 辛屯村: { tallies: { court: 2 } }, 东营村: { matters: 3 } } });
+  it('counts a result out of its categories, and sets villages without records apart', () => {
+    const now = report({ matters: 9, tallies: { court: 2 } }, { category: { dispute: { matters: 4 } } });
     const court = { id: 'court', name: { zh: '引导诉讼', en: 'Sent to court' }, none: { zh: '无诉讼村街', en: 'No lawsuit' } };
-    expect(results([court], now, report({ tallies: { court: 1 } }), '韩村镇', grids)).toEqual([
-      { id: 'court', name: court.name, now: 2, before: 1, none: { name: court.none, villages: ['东营村'] } },
-    ]);
-    expect(results([court], now, report({}), '', grids)[0]).toMatchObject({ before: 0, none: { villages: ['东营村', '北曹家务村'] } });
+    expect(results([court], now, report({ tallies: { court: 1 } }), { court: ['dispute'] })).toMatchObject([{ now: 2, before: 1, base: 4 }]);
+    expect(results([court], now, report({}), {})).toMatchObject([{ before: 0, base: 9 }]);
+    const shares = villageShares([village('东', { matters: 2, tallies: { court: 2 } }), village('西', { matters: 1, lacks: ['grids'] }), village('南')], [court]);
+    expect(shares.map((s) => [s.part, s.whole, s.rest].map((set) => set.villages.map((v) => v.name).join('')))).toEqual([['西', '东西', '南'], ['东南', '东西南', '西']]);
   });
 
   it('is sorted by a column, with missing values last in both directions', () => {
-    const place = (name: string, n: number, p50: number) => ({ name, only: {}, uncovered: false, now: figures({ answer: { n, p50, p90: 0 } }) });
+    const place = (name: string, n: number, p50: number) => ({ name, only: {}, now: figures({ answer: { n, p50, p90: 0 } }) });
     const list = [place('a', 0, 0), place('b', 1, 40), place('c', 1, 20)];
     expect([true, false].map((down) => [...list].sort(inOrder('answer', down)).map((p) => p.name).join(''))).toEqual(['bca', 'cba']);
   });
 
-  it('exports a name that looks like a formula as text', async () => {
-    expect(await csv([['=1+1', 3, undefined, '说"好"']]).text()).toBe('"\'=1+1",3,,"说""好"""\r\n');
+  it('shows 100% only for the whole', () => {
+    expect([percent(299, 300), percent(3, 3), percent(0, 0)]).toEqual(['99%', '100%', '–']);
   });
 });

@@ -1,8 +1,7 @@
-import { distance } from '../../lib/geo/geo';
 import { dayOf, fromInput, plusDays } from '../../lib/time/times';
-import { say } from '../../words/words.svelte';
+import { chosen, say } from '../../words/words.svelte';
 import { findPath, nothing, type Asked } from './query';
-import type { FigureRow, Grids, HistoryIncident, Report, StationInfo, Tally, Text } from './types';
+import type { FigureRow, Grouping, HistoryIncident, Report, Tally, Text, VillageMonth, VillageReport } from './types';
 
 // The monthly report: a summary, four figures compared with the previous month, and the places.
 
@@ -37,15 +36,31 @@ export interface Sheet {
 
 export const earlier = (sheet: Sheet): Sheet => ({ ...sheet, month: stepped(sheet.month, -1) });
 
+export const monthPath = (what: 'villages' | 'month.csv' | 'month.xlsx', sheet: Sheet): string =>
+  `/v1/reports/${what}?${new URLSearchParams({ ...sheet, language: chosen.language })}`;
+
+export const opinions = ['satisfied', 'partly', 'unsatisfied'] as const;
+export const ratings = [...opinions, 'no_opinion'] as const;
+
+/** Each party's first verdict on an incident, and the last. */
+export const ends = ['first', 'last'] as const;
+export type End = (typeof ends)[number];
+type Verdicts = FigureRow['verdicts'];
+
+export const verdictsOf = (f: FigureRow | HistoryIncident, end?: End): Verdicts => (end ? f[`${end}_verdicts`] : f.verdicts);
+export const rated = (v: Verdicts): number => v.satisfied + v.partly + v.unsatisfied;
+
 /** The figures that have a list, named as in the API. */
-export type Figure = 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'duplicates' | 'answered' | 'rated' | 'satisfied' | 'tally';
+export type Figure =
+  | 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'duplicates' | 'tally' | 'tally_base'
+  | 'answered' | 'unanswered' | 'dispatched' | 'arrived' | 'verified' | 'followed_up' | 'judged' | 'rated' | keyof Verdicts;
 
 /** Parameters of the search that narrow a figure down. */
-type Only = Partial<Record<'category' | 'level' | 'township' | 'village' | 'lacks' | 'tally', string>>;
+export type Only = Partial<Record<Grouping['by'] | 'lacks' | 'tally', string>> & { end?: End };
 
 /** A figure with what it takes to list it. */
 export interface Listed {
-  sheet: Sheet;
+  sheet: Sheet | Asked;
   figure: Figure;
   n: number;
   only: Only;
@@ -53,24 +68,24 @@ export interface Listed {
 }
 
 /** which says in words what only selects. */
-export function listed(sheet: Sheet, figure: Figure, n: number, only: Only = {}, which = ''): Listed {
-  return { sheet, figure, n, only, title: [which, say(`month.of.${figure}`)].filter(Boolean).join(' · ') };
+export function listed(sheet: Sheet | Asked, figure: Figure, n: number, only: Only = {}, which = ''): Listed {
+  return { sheet, figure, n, only, title: [which, only.end && say(`month.verdicts.${only.end}`), say(`month.of.${figure}`)].filter(Boolean).join(' · ') };
 }
 
 /** The largest page that a station gives. */
 const perPage = '500';
 
-export function listPath({ sheet, figure, only }: Listed, after = ''): string {
-  const query = { ...asked(sheet.month, sheet.township), ...only, figure, limit: perPage };
+export function listPath({ sheet, figure, only: { end, ...only } }: Listed, after = ''): string {
+  const query = { ...('month' in sheet ? asked(sheet.month, sheet.township) : sheet), ...only, figure: end ? `${end}_${figure}` : figure, limit: perPage };
   return findPath(query, after);
 }
 
 /** The rows of a list. A figure that counts verdicts has a row for each, since an incident may have several. */
-export function rowsOf({ figure }: Pick<Listed, 'figure'>, incidents: HistoryIncident[]): HistoryIncident[] {
-  if (figure !== 'rated' && figure !== 'satisfied') return incidents;
-  const counted = figure === 'rated' ? (['satisfied', 'partly', 'unsatisfied'] as const) : (['satisfied'] as const);
+export function rowsOf({ figure, only }: Pick<Listed, 'figure' | 'only'>, incidents: HistoryIncident[]): HistoryIncident[] {
+  const counted = ratings.filter((r) => r === figure || (figure === 'rated' && r !== 'no_opinion'));
+  if (!counted.length) return incidents;
   const none = { satisfied: 0, partly: 0, unsatisfied: 0, no_opinion: 0 };
-  return incidents.flatMap((m) => counted.flatMap((v) => Array.from({ length: m.verdicts[v] }, () => ({ ...m, verdicts: { ...none, [v]: 1 } }))));
+  return incidents.flatMap((m) => counted.flatMap((v) => Array.from({ length: verdictsOf(m, only.end)[v] }, () => ({ ...m, verdicts: { ...none, [v]: 1 } }))));
 }
 
 /** One of the four figures; value is undefined if nothing was counted. */
@@ -87,15 +102,16 @@ export interface Number {
 
 const groups = (r: Report, by: string): { key: string; figures: FigureRow }[] => r.groupings.find((g) => g.by === by)?.groups ?? [];
 const of = (r: Report, by: string, key: string): FigureRow | undefined => groups(r, by).find((g) => g.key === key)?.figures;
-const share = (n: number, all: number): number | undefined => (all > 0 ? Math.round((100 * n) / all) : undefined);
+
+/** In %. Only the whole is 100. */
+const share = (n: number, all: number): number | undefined => (all > 0 ? Math.min(n < all ? 99 : 100, Math.round((100 * n) / all)) : undefined);
+export const percent = (n: number, all: number): string => (all > 0 ? `${share(n, all) ?? 0}%` : '–');
 
 /** How many incidents were resolved at village level. */
 export const inVillage = (r: Report): number => of(r, 'level', 'village')?.resolved ?? 0;
 
 /** How many incidents the time to answer leaves out. */
 export const unanswered = (r: Report): number => r.all.matters - r.all.answer.n;
-
-const rated = ({ verdicts: v }: FigureRow): number => v.satisfied + v.partly + v.unsatisfied;
 
 export function numbers(sheet: Sheet, now: Report, before: Report): Number[] {
   const make = (name: Number['name'], more: boolean, value: (r: Report) => number | undefined, parts: Listed[]): Number => {
@@ -109,7 +125,7 @@ export function numbers(sheet: Sheet, now: Report, before: Report): Number[] {
     make('done', true, (r) => done(r.all), outcomes.map((figure) => listed(sheet, figure, now.all[figure]))),
     make('answer', false, (r) => cell(r.all, 'answer'), [listed(sheet, 'answered', now.all.answer.n)]),
     make('disputes', true, (r) => done(disputes(r)), outcomes.map((figure) => listed(sheet, figure, disputes(now)?.[figure] ?? 0, { category: 'dispute' }, say('month.dispute')))),
-    make('satisfied', true, (r) => cell(r.all, 'satisfied'), [listed(sheet, 'satisfied', now.all.verdicts.satisfied), listed(sheet, 'rated', rated(now.all))]),
+    make('satisfied', true, (r) => cell(r.all, 'satisfied'), [listed(sheet, 'satisfied', now.all.verdicts.satisfied), listed(sheet, 'rated', rated(now.all.verdicts))]),
   ];
 }
 
@@ -119,16 +135,17 @@ export interface Result {
   name: Text;
   now: number;
   before: number;
-  /** Villages without any, if they are counted. A reader who is limited to an area cannot tell. */
-  none?: { name: Text; villages: string[] } | undefined;
+  /** The denominator: the incidents of these categories, or all. */
+  categories: string[];
+  base: number;
 }
 
-export function results(tallies: Tally[], now: Report, before: Report, township: string, grids: Grids['grids']): Result[] {
-  const villages = new Set(grids.filter((g) => !township || g.township === township).map((g) => g.village ?? g.name));
-  const without = (id: string): string[] => [...villages].filter((v) => !of(now, 'village', v)?.tallies?.[id]);
-  return tallies.map(({ id, name, none }) => ({
-    id, name, now: now.all.tallies?.[id] ?? 0, before: before.all.tallies?.[id] ?? 0, none: none && !now.limited ? { name: none, villages: without(id) } : undefined,
-  }));
+export function results(tallies: Tally[], now: Report, before: Report, bases: VillageReport['bases']): Result[] {
+  return tallies.map(({ id, name }) => {
+    const categories = bases[id] ?? [];
+    const base = categories.length ? categories.reduce((n, c) => n + (of(now, 'category', c)?.matters ?? 0), 0) : now.all.matters;
+    return { id, name, now: now.all.tallies?.[id] ?? 0, before: before.all.tallies?.[id] ?? 0, categories, base };
+  });
 }
 
 /** The least increase of a category that the summary mentions. */
@@ -141,41 +158,33 @@ export function grown(now: Report, before: Report): { category: string; n: numbe
   return before.all.matters > 0 && most && most.by >= worthAWord ? most : undefined;
 }
 
-/** A place in this and the previous month. It is uncovered if no station is near enough to hear an alert from there. */
+/** A place in this and the previous month. */
 export interface Place {
   name: string;
   /** What selects its incidents. */
   only: Only;
   now?: FigureRow | undefined;
   before?: FigureRow | undefined;
-  uncovered: boolean;
 }
 
 /** The villages of a township, or the townships of the county, and the incidents that lie in none: the rows add up to the total. */
-export function places(now: Report, before: Report, township: string, grids: Grids['grids'], stations: StationInfo[]): Place[] {
-  const near = (g: Grids['grids'][number]): boolean => stations.some((s) => s.place && distance(s.place, g.place) <= g.radius);
+export function places(now: Report, before: Report, township: string, villages: VillageMonth[]): Place[] {
   const by = township ? 'village' : 'township';
-  const out = new Map<string, Place>();
-  for (const g of grids) {
-    if (township && g.township !== township) continue;
-    const name = township ? (g.village ?? g.name) : g.township;
-    out.set(name, { name, only: { [by]: name }, uncovered: !near(g) && (out.get(name)?.uncovered ?? true) });
-  }
-  for (const { key } of [...groups(now, by), ...groups(before, by)]) {
-    if (!out.has(key)) out.set(key, { name: key || say('history.nowhere'), only: key ? { [by]: key } : { lacks: by }, uncovered: false });
-  }
-  return [...out]
-    .map(([key, p]) => ({ ...p, now: of(now, by, key), before: of(before, by, key) }))
-    .filter((p) => !now.limited || (p.now ?? p.before)) // a place outside the reader's area has no 0
+  const keys = new Set([...villages.map((v) => (township ? v.name : v.township)), ...[...groups(now, by), ...groups(before, by)].map((g) => g.key)]);
+  return [...keys]
+    .map((key) => ({ name: key || say('history.nowhere'), only: group(by, key), now: of(now, by, key), before: of(before, by, key) }))
     .sort(inOrder('matters', true));
 }
+
+/** What selects the incidents of a group. */
+export const group = (by: Grouping['by'], key: string): Only => (key ? { [by]: key } : { lacks: by });
 
 export type Column = 'name' | 'matters' | 'resolved' | 'answer' | 'satisfied';
 
 /** The value of a column: answers in seconds, satisfaction in %. Undefined if nothing was counted. */
 export function cell(f: FigureRow | undefined, column: Exclude<Column, 'name'>): number | undefined {
   if (column === 'answer') return f?.answer.n ? Math.round(f.answer.p50) : undefined;
-  if (column === 'satisfied') return f && share(f.verdicts.satisfied, rated(f));
+  if (column === 'satisfied') return f && share(f.verdicts.satisfied, rated(f.verdicts));
   return f?.[column] ?? 0;
 }
 
@@ -183,7 +192,7 @@ export function cell(f: FigureRow | undefined, column: Exclude<Column, 'name'>):
 export function behind(sheet: Sheet, place: Pick<Place, 'name' | 'only'>, f: FigureRow | undefined, column: Exclude<Column, 'name'>): Listed {
   const list = (figure: Figure, n = 0): Listed => listed(sheet, figure, n, place.only, place.name);
   if (column === 'answer') return list('answered', f?.answer.n);
-  return column === 'satisfied' ? list('rated', f && rated(f)) : list(column, f?.[column]);
+  return column === 'satisfied' ? list('rated', f && rated(f.verdicts)) : list(column, f?.[column]);
 }
 
 /** Sorts by a column; places without a value come last in both directions. */
@@ -196,14 +205,4 @@ export function inOrder(column: Column, down: boolean): (a: Place, b: Place) => 
     if (x === undefined || y === undefined) return Number(x === undefined) - Number(y === undefined) || byName(a, b);
     return sign * (x - y) || byName(a, b);
   };
-}
-
-/** A CSV file for spreadsheets. Text is escaped so that no cell becomes a formula. */
-export function csv(rows: (string | number | undefined)[][]): Blob {
-  const text = (c: string | number | undefined): string => {
-    if (typeof c !== 'string') return String(c ?? '');
-    return `"${c.replace(/^(?=[=+\-@\t\r\n＝＋－＠])/, "'").replace(/"/g, '""')}"`;
-  };
-  const mark = '\ufeff'; // spreadsheets need the byte order mark to detect UTF-8
-  return new Blob([mark, ...rows.map((r) => `${r.map(text).join(',')}\r\n`)], { type: 'text/csv;charset=utf-8' });
 }

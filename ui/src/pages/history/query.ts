@@ -20,6 +20,9 @@ export const nothing: Asked = {
 /** The filters that figures support. */
 const ofFigures: readonly (keyof Asked)[] = ['from', 'to', 'category', 'grade', 'level', 'township', 'village', 'station'];
 
+/** The filters without those that only a search has. */
+export const spanOf = (asked: Asked): Asked => ({ ...asked, q: '', status: '', drill: 'without' });
+
 function query(asked: Asked, names: readonly (keyof Asked)[]): URLSearchParams {
   const out = new URLSearchParams();
   for (const name of names) if (asked[name]) out.set(name, asked[name]);

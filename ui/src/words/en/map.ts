@@ -3,6 +3,7 @@ import type { zhMap } from '../zh/map';
 export const enMap: Record<keyof typeof zhMap, string> = {
   'map.label': 'Map: stations, grids, incidents, people',
   'map.schematic': 'Schematic; positions are not surveyed',
+  'map.borders': 'Borders as uploaded; no base map yet',
   'map.fetching': 'This station is still fetching the base map; schematic until then',
   'map.fit': 'Show all',
   'map.here': '{n} incidents here',

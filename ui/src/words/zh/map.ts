@@ -2,6 +2,7 @@
 export const zhMap = {
   'map.label': '地图：站点、网格、警情与人员',
   'map.schematic': '示意图，位置并非实测',
+  'map.borders': '边界按上传的文件画出，还没有底图',
   'map.fetching': '本站正在取底图，先看示意图',
   'map.fit': '显示全部',
   'map.here': '这里有 {n} 件',

@@ -6,13 +6,14 @@
   import { reason } from './reason';
   import type { Category, Client, HistoryIncident, HistoryPage, StationInfo } from './types';
 
-  // The incidents behind one figure of the monthly report.
+  // The incidents behind one figure.
   const {
     client, of, heading, categories, stations, close,
   }: { client: Client; of: Listed; heading: string; categories: Category[]; stations: StationInfo[]; close: () => void } = $props();
 
   let incidents = $state.raw<HistoryIncident[]>();
   let next = $state('');
+  let withheld = $state(0);
   let busy = $state(false);
   let trouble = $state('');
   let title: HTMLElement;
@@ -22,6 +23,7 @@
     try {
       const page = await client.get<HistoryPage>(listPath(of, next));
       [incidents, next] = [[...(incidents ?? []), ...rowsOf(of, page.matters)], page.next ?? ''];
+      withheld += page.withheld ?? 0;
     } catch (e) {
       trouble = reason(e);
     }
@@ -36,10 +38,11 @@
 
 <section aria-labelledby="list" aria-busy={busy}>
   <div class="head">
-    <button type="button" onclick={close}>{say('month.list.back')}</button>
+    <button type="button" onclick={close}>{say('month' in of.sheet ? 'month.list.back' : 'history.list.back')}</button>
     <h2 id="list" tabindex="-1" bind:this={title}>{heading} · {of.title}</h2>
   </div>
   {#if trouble}<p role="alert" class="notice">{say('history.trouble', { why: trouble })}</p>{/if}
+  {#if withheld}<p>{say('month.list.withheld', { n: withheld })}</p>{/if}
   {#if incidents}<IncidentTable {client} {incidents} {categories} {stations} more={next ? more : undefined} {busy} mayErase={false} />{/if}
 </section>
 

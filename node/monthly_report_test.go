@@ -1,0 +1,67 @@
+package node
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// The month said 100 % satisfied after a 不满意: only judged rounds counted, and a reopening by the desk dropped the others.
+func TestTheMonthCountsEveryVerdict(t *testing.T) {
+	withHistory(t, []string{post, xinzhuang}, nil, func(m *mesh) {
+		t := m.t
+		in, _, _ := m.raise(xinzhuang, map[string]any{"category": "other", "place": map[string]any{"grid": "xinzhuang", "words": "前街"}})
+		m.known(post, in)
+		act := func(person string, action map[string]any) {
+			t.Helper()
+			if status, out := m.do(post, person, in, action); status != http.StatusAccepted {
+				t.Fatalf("%v: %d %v", action, status, out)
+			}
+			m.eventually(20*time.Second, "recorded", m.agreed)
+		}
+		round := func(verdict alerts.Satisfaction) {
+			checker := m.hire(post, "核查"+string(verdict), alerts.Grant{Role: alerts.Dispatcher})
+			caller := m.hire(post, "回访"+string(verdict), alerts.Grant{Role: alerts.FollowUpCaller})
+			act("disp-li", map[string]any{"kind": "resolved", "code": "已处理"})
+			act(checker, map[string]any{"kind": "verified", "passed": true})
+			act(caller, map[string]any{"kind": "followed_up", "reached": true})
+			act(caller, map[string]any{"kind": "rated", "party": alerts.ReporterParty, "satisfaction": verdict})
+		}
+		reads := func(person, path string, want ...string) string {
+			t.Helper()
+			_, text := m.ask(post, person, path)
+			for _, part := range want {
+				if !strings.Contains(text, part) {
+					t.Errorf("%s lacks %s for %s:\n%s", path, part, person, text)
+				}
+			}
+			return text
+		}
+		round(alerts.Unsatisfied)
+		reads("auditor-jin", "/v1/reports/month.csv", "不满意,份,1,全部评价,1,100,")
+		reads("auditor-jin", "/v1/history?figure=unsatisfied", in)
+		reads("disp-li", "/v1/history?figure=unsatisfied", `"matters":[]`, `"withheld":1`)
+		for _, path := range []string{"/v1/history", "/v1/history/" + in} {
+			if strings.Contains(reads("disp-li", path, in), `"unsatisfied":1`) {
+				t.Errorf("%s tells the handler the verdict before it is judged", path)
+			}
+		}
+		act("township-qi", map[string]any{"kind": "reopened", "reason": "灯还不亮"})
+		round(alerts.Satisfied)
+		reads("auditor-jin", "/v1/reports/month.csv?township="+url.QueryEscape("韩村镇"),
+			"群众满意,份,1,全部评价,2,50,", "首次评价满意,份,0,首次评价,1,0,", "最后评价满意,份,1,最后评价,1,100,", "无诉讼村街,个,1,本月有记录的村街,1,")
+		reads("auditor-jin", "/v1/history.csv", ",辛屯村,辛屯村,辛屯村 前街,")
+		reads("auditor-jin", "/v1/reports/coverage.csv", "曹家务乡,0,0,0", "韩村镇,2,1,")
+		reads("auditor-jin", "/v1/reports/month.xlsx?month=2026-13", "query.month")
+		reads("auditor-jin", "/v1/reports/month.xlsx?township=x", "query.township")
+
+		other := m.hire(post, "曹督察", alerts.Grant{Role: alerts.Auditor, Area: "曹家务乡"})
+		if text := reads(other, "/v1/reports/month.csv", "事项合计,件,0,", "北曹家务村", "只统计制表人辖区"); strings.Contains(text, "辛屯村") {
+			t.Errorf("the report goes beyond its reader's area:\n%s", text)
+		}
+	})
+}
