@@ -63,7 +63,11 @@ func (i *Incident) appointments() (out []Task) {
 	if a := i.Appointment; a != nil {
 		out = append(out, Task{Name: TaskAppointment, At: a.At, Until: a.Until})
 	}
-	if w := i.Wish; w != nil {
+	switch w := i.Wish; {
+	case w == nil:
+	case w.Until != nil && w.Until.Sub(w.At) > 24*time.Hour: // a deadline, such as a court's, is not due on its first day
+		out = append(out, Task{Name: TaskWish, At: *w.Until})
+	default:
 		out = append(out, Task{Name: TaskWish, At: w.At, Until: w.Until})
 	}
 	return out

@@ -25,11 +25,20 @@ func (s *peopleServer) workOf(asker alerts.Subject, p alerts.Person) *api.Person
 		}
 	}
 	for _, role := range p.Roles {
-		if rules.IsDepartment(role) && !slices.ContainsFunc(s.county.People(), func(o alerts.Person) bool { return o.ID != p.ID && o.Has(role) }) {
+		if rules.IsDepartment(role) && servesAlone(s.county, p, role) {
 			w.Departments = append(w.Departments, role)
 		}
 	}
 	return w
+}
+
+// servesAlone reports whether p is the only one of a department, in the county or for some grid.
+func servesAlone(county County, p alerts.Person, department alerts.Role) bool {
+	others := slices.DeleteFunc(alerts.OfDepartments(county.People()), func(o alerts.Person) bool { return o.ID == p.ID || !o.Has(department) })
+	return len(others) == 0 || slices.ContainsFunc(county.Territory().Grids(), func(g *alerts.Area) bool {
+		serves := func(o alerts.Person) bool { return o.Serves(department, alerts.Place{Grid: g.ID}) }
+		return serves(p) && !slices.ContainsFunc(others, serves)
+	})
 }
 
 // unstaffedFor returns the departments that have nobody for an incident's place.

@@ -82,7 +82,7 @@ func (s *rulesFormServer) form(_ context.Context, c *call, in *rulesFormInput) (
 }
 
 func (s *rulesFormServer) places() (p rulesform.Places) {
-	p.County = s.offeredTo()
+	p.County, p.Served = s.offeredTo(), rulesform.Townships(s.county.Territory(), s.county.People())
 	p.Rounds = rounds.County{Territory: s.county.Territory(), People: s.county.People()}
 	p.Grids = placesOfRounds(p.Rounds.Territory)
 	for _, st := range s.homes.all() {

@@ -19,6 +19,8 @@ type Territory struct {
 
 	Streets []Street `json:"streets,omitempty"`
 
+	Townships []alerts.Coded `json:"townships,omitempty" doc:"with or without an outline"`
+
 	Former []alerts.Coded `json:"former,omitempty" doc:"areas that only earlier versions had; incidents from then still name them"`
 }
 
@@ -84,6 +86,9 @@ func territoryView(t *alerts.Territory) Territory {
 				}
 			}
 			out.Grids = append(out.Grids, g)
+		}
+		if a.Kind == alerts.AreaTownship {
+			out.Townships = append(out.Townships, alerts.Coded{ID: a.ID, Name: alerts.Text{Zh: a.Name, En: a.Name}})
 		}
 		if o := (Outline{ID: a.ID, Name: a.Name, Kind: a.Kind, Rings: ringsOf(a)}); len(o.Rings) > 0 {
 			out.Outlines = append(out.Outlines, o)

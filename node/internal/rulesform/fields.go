@@ -245,6 +245,8 @@ type Places struct {
 	Townships []alerts.Coded     // by name
 	Rounds    plan.County        // zero: the form does not say who would go
 	Rostered  []alerts.StationID // posts with a coming shift that rounds are given to
+
+	Served []Township
 }
 
 func coded(id, zh, en string) alerts.Coded { return alerts.Coded{ID: id, Name: say(zh, en)} }

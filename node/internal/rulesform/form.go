@@ -94,6 +94,9 @@ func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
 			continue
 		}
 		shown := api.RuleRow{Section: at.section, ID: at.id, Title: at.title, Notes: notes(at)}
+		if role := alerts.Role(at.id); at.section == roles && r.IsDepartment(role) {
+			shown.Notes = p.servedBy(role)
+		}
 		c, _ := at.value.(alerts.Category)
 		noRoutes := len(c.Refers) == 0 && !p.County.Reads(alerts.FormatAffairs)
 		round, isRound := at.value.(alerts.Round)

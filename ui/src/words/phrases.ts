@@ -85,10 +85,11 @@ export function dayWords(day: Date, now: number): string {
   return ahead === 1 ? `${say('book.tomorrow')} ${date}` : date;
 }
 
-/** A time or a span within one day, in minutes. */
+/** A time or a span, in minutes. */
 export function spanWords(at: string, until: string | undefined, now: number): string {
   const from = `${dayWords(new Date(at), now)} ${hourOf(at)}`;
-  return until ? `${from}–${hourOf(until)}` : from;
+  if (!until) return from;
+  return daysBetween(at, until) > 0 ? `${from} – ${spanWords(until, undefined, now)}` : `${from}–${hourOf(until)}`;
 }
 
 export function officialWords(c: Category | undefined, id: string): string {

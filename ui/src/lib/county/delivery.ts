@@ -1,5 +1,6 @@
 import type { Category, Person, Shown } from '../api/api';
 import { isClosed } from '../incident/closed';
+import { openReferrals } from '../incident/village';
 import { has } from '../session/session.svelte';
 
 /** How a delivery is raised: the category for assistance, with the answer that says what is asked for. */
@@ -9,7 +10,15 @@ export const delivery = { category: 'assistance', answers: { about: 'deliver' } 
 export const isOfDepartment = (person: Person | undefined): boolean => has(person, ['department_desk']);
 
 /** How far a request is. */
-export const progressOf = (i: Shown): 'over' | 'reported' | 'going' => (isClosed(i) ? 'over' : i.claimed ? 'reported' : 'going');
+export function progressOf(i: Shown): 'dropped' | 'merged' | 'over' | 'reported' | 'going' | 'taken' | 'untaken' | 'desk' {
+  if (i.status === 'void' || i.status === 'cancelled') return 'dropped';
+  if (i.status === 'merged') return 'merged';
+  if (isClosed(i)) return 'over';
+  if (i.claimed) return 'reported';
+  const inVillage = i.level === 'village' && !i.round && Boolean(i.turns?.length) && !openReferrals(i).length;
+  if (i.coming || openReferrals(i).some((d) => d.step)) return inVillage ? 'going' : 'taken';
+  return inVillage ? 'untaken' : 'desk';
+}
 
 /** Whether the county's rules know deliveries. */
 export const delivers = (categories: readonly Category[]): boolean =>

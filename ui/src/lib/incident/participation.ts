@@ -51,6 +51,13 @@ export function isUnderWay(incidents: Iterable<Shown>, person: string | undefine
   });
 }
 
+/** How a small matter that was opened again stands for the person; undefined: it is no such matter. */
+export function redoOf(i: Shown, person: string | undefined): 'yours' | 'waits' | 'others' | undefined {
+  if (isClosed(i) || !i.alarm?.ended_at || i.waves?.length !== 0) return undefined;
+  if (referredToMe(i) || isCommitted(participationOf(i, person))) return 'yours';
+  return i.status === 'dispatched' || i.status === 'handling' ? 'others' : 'waits';
+}
+
 /**
  * Whether nothing more is expected of the person: the incident is closed, or its alarm has ended and they were not
  * assigned since. A department is also asked for what is left to do after an alarm.
@@ -58,6 +65,6 @@ export function isUnderWay(incidents: Iterable<Shown>, person: string | undefine
 export function isOver(i: Shown, person: string | undefined): boolean {
   const ended = i.alarm?.ended_at;
   if (isClosed(i)) return true;
-  if (!ended || i.alarm.open || referredToMe(i) || i.mine?.after_alarm) return false;
+  if (!ended || i.alarm.open || referredToMe(i) || i.mine?.after_alarm || redoOf(i, person)) return false;
   return !i.assigned?.some((a) => a.person === person && Date.parse(a.at) > Date.parse(ended));
 }

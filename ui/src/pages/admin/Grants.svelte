@@ -2,7 +2,7 @@
   import type { Grant } from '../../lib/api/api';
   import type { Street } from '../../lib/geo/streets';
   import { dayOf, fromInput, plusDays } from '../../lib/time/times';
-  import { roleName, rolesOfCounty } from '../../words/roles.svelte';
+  import { departments, roleName, rolesOfCounty } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
 
   // A person's roles, each with its area and period. Most are countywide and permanent.
@@ -83,6 +83,7 @@
     </div>
   {/each}
   <button type="button" onclick={() => (grants = [...grants, { role: 'volunteer' }])}>{say('grant.add')}</button>
+  {#if departments().some((d) => grants.some((g) => g.role === d.id))}<p class="quiet">{say('grant.department')}</p>{/if}
   {#if fixed}<p class="quiet">{say('person.roles.fixed')}</p>{/if}
 </fieldset>
 

@@ -75,8 +75,9 @@ export class Registry {
     this.skills = rules.skills;
     learnRoles(rules.roles);
     const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');
+    const townships = (territory.townships ?? []).map(({ id, name }) => ({ id, name: name.zh }));
     const areas = new Map<string, { id: string; name: string }>();
-    for (const { id, name } of [...outlines, ...territory.grids]) if (!areas.has(id)) areas.set(id, { id, name });
+    for (const { id, name } of [...townships, ...outlines, ...territory.grids]) if (!areas.has(id)) areas.set(id, { id, name });
     [this.areas, this.territory] = [[...areas.values()], territory];
   }
 

@@ -20,7 +20,7 @@
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
-    const end = plusDays(fromInput(v.until), 1); // the day itself is included
+    const end = new Date(plusDays(fromInput(v.until), 1).getTime() - 1000); // screens would name the next day for midnight
     const item = desk.raise({
       ...delivery,
       source: 'patrol',

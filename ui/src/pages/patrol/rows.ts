@@ -3,7 +3,7 @@ import { timeLeft } from '../../lib/time/clock.svelte';
 import type { Category, DueView, Person, Shown } from '../../lib/api/api';
 import { isOfDepartment, progressOf } from '../../lib/county/delivery';
 import { agoWords } from '../../lib/desk/where';
-import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/incident/participation';
+import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
 import { departmentNews, isAskedOf, openReferrals } from '../../lib/incident/village';
 import { has, policeRoles } from '../../lib/session/session.svelte';
 import { dayOf, daysBetween, hourOf } from '../../lib/time/times';
@@ -77,6 +77,9 @@ export function standingOf(i: Shown, category: Category | undefined, who: Person
   const age = agoWords(i.raised_at, now);
   if (i.mine?.raised && isOfDepartment(who) && !referred) return { group: 'asked', words: say(`deliver.${progressOf(i)}`) };
   if (isAlarm(i, category)) return standingOfAlarm(i, who, now);
+  const redo = redoOf(i, who?.id);
+  if (redo === 'waits') return { group: 'today', words: say('redo.waits'), presses: true };
+  if (redo === 'others') return { group: 'others', words: say('redo.others') };
   if (referred?.step === 'answered') return { group: 'waiting', words: say('refer.step.answered') };
   if (referred) {
     const dated: Standing = referred.due ? standingOfTask({ task: 'department', at: referred.due }, now) : { group: 'today', words: age };

@@ -6,7 +6,7 @@ import { callerAt, callFor } from '../../lib/desk/support';
 import { isComing, ownStep, sentTo } from '../../lib/duty/ownactions';
 import { pointOf } from '../../lib/geo/geo';
 import { isClosed } from '../../lib/incident/closed';
-import { isCommitted, isOver, participationOf, referredToMe } from '../../lib/incident/participation';
+import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
 import { openReferrals } from '../../lib/incident/village';
 import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
 import { hasMessages } from '../../lib/talk/messages';
@@ -42,6 +42,7 @@ export class Task {
   readonly category = $derived(this.desk.county.category(this.incident.category));
   readonly part = $derived(participationOf(this.incident, this.me));
   readonly over = $derived(isOver(this.incident, this.me));
+  readonly redo = $derived(redoOf(this.incident, this.me));
   readonly paperwork = $derived(isPaperwork(this.incident));
   readonly referred = $derived(this.over ? undefined : referredToMe(this.incident));
   readonly leads = $derived(leads(this.desk, this.incident));
@@ -84,6 +85,7 @@ export class Task {
   /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer, unless he is sent. */
   readonly answers = $derived.by(() => {
     const i = this.incident;
+    if (this.redo && this.redo !== 'yours' && !this.part.assigned) return false; // the desk says who does it again
     const open = !openReferrals(i).length || Boolean(i.alarm?.open) || Boolean(i.offered);
     return (Boolean(this.part.order) || (!this.referred && open)) && (i.may?.includes('accepted') ?? true);
   });
