@@ -35,6 +35,9 @@ func MediaIn(b Body) (out []Hash) {
 // MediaHolders returns who keeps the photos and voice messages of an event of i: those who keep the words beside them, by the
 // strictest rules since i was raised. Complaints and HoldersOf may name fewer.
 func (r *Rules) MediaHolders(i *Incident, l *Line) Holders {
+	if ofLiaison(l) && r.courtRequest(i) {
+		return HeldByPosts
+	}
 	f := TextField{string(l.Event.Kind) + ".words", HeldByVillage}
 	switch l.Event.Kind {
 	case KindCardUpdated:

@@ -78,6 +78,9 @@ func (r *Rules) reviewableItself(i *Incident, roles []Role) bool {
 	if len(i.Waves) > 0 || i.Raised.Drill || i.AboutSilence() || i.Raised.Source == FromInputFault || r.Confidential(i) {
 		return false
 	}
+	if r.courtRequest(i) { // its outcome may be a liaison's answer
+		return false
+	}
 	for v, category := range r.ever(i) {
 		if !v.Categories[category].mayBeReviewed() || !hasAnyRole(roles, r.Reviewers(category)) {
 			return false

@@ -14,7 +14,7 @@ func countyRules(t *testing.T) *Rules {
 		"power": {Name: Text{"供电所", "Power company"}, As: DepartmentDesk},
 		"union": {Name: Text{"工会", "Trade union"}, As: Mediator},
 	}
-	for _, group := range []Role{"proposal_group", "errand_group"} { // the shipped categories name them
+	for _, group := range []Role{"proposal_group", "errand_group", CourtLiaison} { // the shipped categories name them
 		r.Roles[group] = shippedRules(t).Roles[group]
 	}
 	return &r

@@ -202,5 +202,10 @@ func (r *Rules) AttachmentsOf(i *Incident, e Event) (out map[Hash]Holders) {
 			}
 		}
 	}
+	if len(out) > 0 && r.courtRequest(i) && ofLiaison(i.Line(e.ID)) {
+		for h := range out {
+			out[h] = HeldByPosts
+		}
+	}
 	return out
 }

@@ -352,6 +352,7 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		s.Held = i.Hold()
 	} else {
 		s.Held = i.shownHold(s.Mine)
+		r.discloseAnswers(&s, who, class, i)
 	}
 	return s
 }

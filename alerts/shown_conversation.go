@@ -71,7 +71,7 @@ func (r *Rules) ProgressFor(i, m *Incident, of func(PersonID) ResponderInfo) *Sh
 		p.With = append(p.With, h)
 	}
 	if l := i.Line(i.Latest[FieldOutcome].Event); l != nil && i.Status.Closed() && i.Raised.Category == m.Raised.Category {
-		if b, ok := l.Event.Body.(*Resolved); ok {
+		if b, ok := l.Event.Body.(*Resolved); ok && len(r.liaisonAnswers(i)) == 0 {
 			p.Outcome, p.Written = b.Code, slices.ContainsFunc(i.Steps, Step.signedAgreement)
 		}
 	}

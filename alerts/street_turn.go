@@ -89,6 +89,9 @@ func (r *Rules) inOwnStreet(who Subject, i *Incident) bool {
 // withStreetTier returns the tiers with the street's before them. All after the first begin when they would have begun
 // without it. answer is the time that the village has; 0: no limit.
 func withStreetTier(tiers []VillageTier, answer time.Duration) []VillageTier {
+	if slices.Equal(tiers[0].Tell, []Role{CourtLiaison}) { // only a court's liaison comes before the street
+		return slices.Concat(tiers[:1], withStreetTier(tiers[1:], answer))
+	}
 	alone, out := streetTime, slices.Concat([]VillageTier{{Tell: []Role{Informant}}}, tiers)
 	for _, whole := range []time.Duration{tiers[0].Within, answer} {
 		if whole > 0 {

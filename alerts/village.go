@@ -58,7 +58,7 @@ func (i *Incident) sentToVillage() bool {
 // village in hand goes on with the remaining one.
 func (r *Rules) toldVillage(who Subject, i *Incident) bool {
 	theirs := func(m *Incident) bool { return r.ofVillage(who, m) || r.tookForVillage(who, m) }
-	return r.villageKnows(i) && hasAnyRole(who.Roles, r.Categories[i.Raised.Category].Villagers()) &&
+	return r.villageKnows(i) && hasAnyRole(who.Roles, r.villagersFor(i)) &&
 		(theirs(i) || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool {
 			return theirs(m) && r.villageKnows(m) && m.InHand(who.Person) && i.InHand(who.Person)
 		}))

@@ -79,7 +79,10 @@ func (r *Rules) turnsOf(i *Incident, period []Line, until time.Time) (out []Vill
 			break
 		}
 	}
-	tiers := r.Categories[i.Raised.Category].Village
+	tiers := r.tiersFor(i)
+	if len(tiers) == 0 {
+		return nil
+	}
 	if who := r.chosen(i); who != "" {
 		out = append(out, VillageTurn{Roles: []Role{Mediator}, Person: who, At: at, First: true})
 		at = at.Add(tiers[0].Within)

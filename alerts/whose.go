@@ -59,6 +59,7 @@ type VillageFound struct {
 	Name    string      `cbor:"1,keyasint" json:"name" doc:"what its grid or village was called then"`
 	Homes   []StationID `cbor:"2,keyasint,omitempty" json:"homes,omitempty" doc:"the stations of its village, with or without a box"`
 	Workers []PersonID  `cbor:"3,keyasint,omitempty" json:"workers,omitempty" doc:"the grid's own workers, who are asked in place of the village's others"`
+	Liaison bool        `cbor:"4,keyasint,omitempty" json:"liaison,omitempty" doc:"the village has a liaison of the court; without one, his turn is skipped"`
 }
 
 // Kind names the body's kind.
@@ -105,14 +106,14 @@ func (i *Incident) inVillageOf(station StationID) bool {
 func (r *Rules) ofVillage(who Subject, i *Incident) bool {
 	named := who.Person != "" && (who.Person == r.chosen(i) || i.askedToMediate(who.Person))
 	own := r.inOwnStreet(who, i) || who.Has(GridWorker) && slices.Contains(foundAtPlace[VillageFound](i).Workers, who.Person)
-	return named || own || i.inVillageOf(who.Home) || who.Serves(i.Raised.Place, r.Categories[i.Raised.Category].Villagers())
+	return named || own || i.inVillageOf(who.Home) || who.Serves(i.Raised.Place, r.villagersFor(i))
 }
 
 // tookForVillage reports whether who belongs to the post that took the report from anybody but a resident, and has a role for
 // it there. He may take it, but is not asked.
 func (r *Rules) tookForVillage(who Subject, i *Incident) bool {
 	took := who.Home != "" && who.Home == i.Station && i.RaisedBy != "" && !i.RaisedBy.Resident()
-	return took && who.Within(i.Raised.Place).Has(r.Categories[i.Raised.Category].Villagers()...)
+	return took && who.Within(i.Raised.Place).Has(r.villagersFor(i)...)
 }
 
 // passedOver returns the roles in which no turn asks who, although he may take the incident.

@@ -185,7 +185,8 @@ roles:
   water: {name: {zh: 供水公司, en: Water company}, as: department_desk}
   civil_affairs: {name: {zh: 民政所, en: Civil affairs}, as: department_desk}
   court: {name: {zh: 法院, en: Court}, as: department_desk}
-  enforcement: {name: {zh: 执行联络员, en: Court enforcement liaison}, as: department_desk}
+  # A court's liaison in a village. He is asked only about what the role court requests, and the village does not read his answers.
+  enforcement: {name: {zh: 执行联络员, en: Court enforcement liaison}, as: reporter}
   lawyer: {name: {zh: 律师, en: Lawyer}, as: mediator}
   union: {name: {zh: 工会, en: Trade union}, as: mediator}
   women: {name: {zh: 妇联, en: "Women's federation"}, as: mediator}
@@ -664,9 +665,9 @@ categories:
       what: 'Assistance: a document, a witness'
       do: Do as asked and report back
       dont: Do not tell those whom it does not concern
-    handles: [grid_worker, grid_leader, village_cadre, auxiliary_police, officer, informant]
+    handles: [grid_worker, grid_leader, village_cadre, auxiliary_police, officer, informant, enforcement]
     level: village
-    village: [{tell: [informant, grid_worker, auxiliary_police], within: 2h}, {tell: [grid_leader, village_cadre]}] # also what a court asks for
+    village: [{tell: [enforcement], within: 1h}, {tell: [informant, grid_worker, auxiliary_police], within: 2h}, {tell: [grid_leader, village_cadre]}] # without a liaison, his row is skipped
     books: true
     asks:
       - {id: about, name: {zh: 协助什么, en: What is to be done}, choices: [{id: deliver, name: {zh: 送达文书, en: Deliver a document}}, {id: find, name: {zh: 寻访人员, en: Find a person}}, {id: lead, name: {zh: 带路指认, en: Show the way}}, {id: other, name: {zh: 其他, en: Other}}]}
@@ -767,7 +768,7 @@ categories:
 moves:
   raised: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk, follow_up_caller, kiosk]}
   emergency_called: {by: [reporter, informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, auxiliary_police, officer, dispatcher, township_centre, county_centre, kiosk], own: true}
-  accepted: {by: &responders [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, proposal_group, errand_group, auxiliary_police, officer, dispatcher, township_centre, county_centre]}
+  accepted: {by: &responders [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, proposal_group, errand_group, enforcement, auxiliary_police, officer, dispatcher, township_centre, county_centre]}
   declined: {by: *responders}
   en_route: {by: *responders}
   on_scene: {by: *responders}
@@ -791,7 +792,7 @@ moves:
   asked: {by: *desk, own: true}
   wished: {by: *desk, own: true}
   # Without rows, mediator_asked and messaged follow feedback; messaged is also for the reporter.
-  feedback: {by: &handlers [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, proposal_group, errand_group, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk]}
+  feedback: {by: &handlers [informant, grid_worker, grid_leader, volunteer, guard, enterprise_manager, village_cadre, mediator, proposal_group, errand_group, enforcement, auxiliary_police, officer, dispatcher, township_centre, county_centre, department_desk]}
   referred: {by: [grid_worker, grid_leader, village_cadre, mediator, informant, dispatcher, township_centre, county_centre]} # of the village only who has it in hand
   replied: {by: [department_desk]} # for the department to which it was referred
   stepped: {by: *handlers}

@@ -118,5 +118,5 @@ type PersonForm struct {
 type PersonWork struct {
 	Incidents   int           `json:"incidents" doc:"open incidents that wait for the person, of those that this station has and the asker may see"`
 	Shifts      int           `json:"shifts" doc:"planned shifts that are not over"`
-	Departments []alerts.Role `json:"departments,omitempty" doc:"departments that have nobody else"`
+	Departments []alerts.Role `json:"departments,omitempty" doc:"departments that have nobody else, in the county or for some place"`
 }

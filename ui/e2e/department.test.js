@@ -4,11 +4,12 @@ import { after, before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { select } from './desk.js';
+import { press, select } from './desk.js';
 import { matter } from './firstpage.js';
 import { choose } from './front.js';
 import { onDuty } from './seats.js';
 import { shot } from './shots.js';
+import { until } from './until.js';
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const wide = { viewport: { width: 1440, height: 900 } };
@@ -53,6 +54,18 @@ async function attach(page, form) {
   const buffer = Buffer.from(url.split(',')[1], 'base64');
   await form.locator('input[type=file][accept^=image]').setInputFiles({ name: 'lamp.jpg', mimeType: 'image/jpeg', buffer });
   await form.getByRole('img', { name: '要发送的照片' }).waitFor();
+}
+
+/** Adds a person, and returns his id once he can sign in at his home. */
+async function hire(home, name, role) {
+  const post = async (station, path, body, token) => {
+    const headers = { 'Content-Type': 'application/json', ...(token && { Authorization: `Bearer ${token}` }) };
+    return (await fetch(county.at(station, path), { method: 'POST', headers, body: JSON.stringify(body) })).json();
+  };
+  const { token } = await post('hancun-post', '/v1/session', { person: 'admin-yu' });
+  const { person } = await post('hancun-post', '/v1/people', { home, name, grants: [{ role }] }, token);
+  await until(async () => (await post(home, '/v1/session', { person })).token);
+  return person;
 }
 
 const detail = (page) => page.getByRole('region', { name: '警情详情' });
@@ -111,11 +124,21 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await end.getByLabel(/^\s*结果/).selectOption({ label: '已修复' });
   await end.getByRole('button', { name: '确定' }).click();
   await detail(desk).locator('.state').getByText('已办结', { exact: true }).waitFor();
+
+  await power.getByText('已经办好了').waitFor();
+  await press(desk, '重办');
+  await desk.getByRole('dialog').getByRole('textbox').fill('灯还不亮');
+  await desk.getByRole('dialog').getByRole('button', { name: /^确/ }).click();
+  await power.getByText('要重办，等乡镇安排').waitFor();
+  assert.equal(await power.getByText('已经办好了').count(), 0);
+  await shot(power, 'reopened');
+  await power.getByRole('button', { name: '返回' }).click();
+  await matter(power, /要重办/).waitFor();
   assert.deepEqual([strangers, failures], [[], []]);
 });
 
-test('a court has a document delivered and sees the receipt', { timeout: 300_000 }, async () => {
-  const worker = await enter(phone, 'xinzhuang', '/patrol', 'grid-zhou');
+test('a court has a document delivered by its liaison and sees the receipt', { timeout: 300_000 }, async () => {
+  const worker = await enter(phone, 'xinzhuang', '/patrol', await hire('xinzhuang', '连长顺', 'enforcement'));
   const court = await enter(phone, 'hancun-post', '/patrol', 'court-fang');
   const power = await enter(phone, 'hancun-post', '/patrol', 'power-shi');
 
@@ -131,9 +154,15 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
   await ask.getByText('已交给村里').waitFor();
   await ask.getByRole('button', { name: '关闭' }).last().click();
 
-  await matter(worker, /送文书/).click();
+  await court.getByText('村里还没人接').waitFor();
+  const untaken = worker.getByRole('region', { name: '还没人接' }).getByRole('button', { name: /送文书/ });
+  await untaken.waitFor();
+  assert.equal(await worker.getByRole('button', { name: '送达文书', exact: true }).count(), 0, "he has a department's page");
+  await shot(worker, 'liaison');
+  await untaken.click();
   await worker.getByText(/开庭传票/).waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
+  await court.getByText('村里正在办').waitFor();
   await worker.getByRole('button', { name: '办好了' }).click();
   const step = worker.getByRole('dialog').locator('form');
   await step.getByLabel(/做了什么/).fill('本人当面签收');
@@ -144,7 +173,7 @@ test('a court has a document delivered and sees the receipt', { timeout: 300_000
 
   const asked = court.getByRole('region', { name: '我请办的事' });
   await asked.getByRole('button', { name: /送文书.*(已报办好|已办完)/ }).click();
-  await court.getByText('本人当面签收').waitFor();
+  await court.getByText('本人当面签收').first().waitFor();
   await court.getByRole('group', { name: '回执照片' }).getByRole('button', { name: '看大图' }).waitFor();
   assert.deepEqual(await violations(court), []);
   await shot(court, 'delivered');

@@ -107,7 +107,7 @@ func responsibleFor(g alerts.Grant, grids map[string][]string) []string {
 		if g.Area != "" {
 			return append([]string{g.Area}, grids[g.Area]...)
 		}
-	case alerts.AuxiliaryPolice, alerts.Mediator, alerts.DepartmentDesk:
+	case alerts.AuxiliaryPolice, alerts.Mediator, alerts.DepartmentDesk, alerts.CourtLiaison:
 		return grids[g.Area]
 	}
 	return nil

@@ -48,6 +48,10 @@ var catalogue = []offer{
 		does: always(say("村民上报“公共设施”时多一个问题：是路灯、自来水、道路，还是别的。办的人一看就知道该找谁。",
 			"Whoever reports a public facility is asked whether it is a lamp, tap water, a road or something else, so that the worker knows whom to call.")),
 	},
+	{
+		id: "liaison", title: say("法院请办的事先找执行联络员", "The court's requests go to its liaison first"), format: alerts.FormatGrids,
+		lacks: lacksLiaison, does: liaisonDoes, write: askLiaison,
+	},
 	route{"lamp", "power", "请派人检修，修好后答复结果"}.offer("lamps", say("路灯坏了直接转供电所", "Street lamps go straight to the power company")),
 	route{"water", "water", "请派人检修，恢复供水后答复结果"}.offer("water", say("自来水坏了直接转供水公司", "Tap water goes straight to the water company")),
 }

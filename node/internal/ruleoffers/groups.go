@@ -49,13 +49,18 @@ func (g group) write(d draft) {
 		d.SetLines(category, categories, g.category)
 		d.leaveVillageTime(g.category, shipped().Categories[g.category])
 	}
+	d.allowAsShipped(g.role)
+}
+
+// allowAsShipped adds a role to the moves that the shipped rules allow it.
+func (d draft) allowAsShipped(role alerts.Role) {
 	var lists [][]any
 	for _, k := range slices.Sorted(maps.Keys(d.rules.Moves)) {
-		if slices.Contains(shipped().Moves[k].By, g.role) {
+		if slices.Contains(shipped().Moves[k].By, role) && !slices.Contains(d.rules.Moves[k].By, role) {
 			lists = append(lists, []any{"moves", string(k), "by"})
 		}
 	}
-	d.ChangeLists(func(by []any) []any { return append(by, string(g.role)) }, lists...)
+	d.ChangeLists(func(by []any) []any { return append(by, string(role)) }, lists...)
 }
 
 func (d draft) addRole(role alerts.Role) {

@@ -15,7 +15,7 @@ import (
 	"hivemesh/node/internal/ruleoffers"
 )
 
-const allOffers = "settle service visits proposals review errands broken lamps water"
+const allOffers = "settle service visits proposals review errands broken liaison lamps water"
 
 func released(t *testing.T, commit string, replace ...string) string {
 	t.Helper()
@@ -73,12 +73,16 @@ func offered(t *testing.T, c ruleoffers.County, text string) []api.RuleOffer {
 func TestEarlierRulesTakeEveryOfferAndKeepTheirComments(t *testing.T) {
 	now, _ := Read(shipped)
 	for _, commit := range []string{"63f5deb", "ca5fc7b"} {
+		all := allOffers
+		if commit == "63f5deb" { // it has no court
+			all = strings.Replace(all, " liaison", "", 1)
+		}
 		text := released(t, commit, "calls: 3", "# 县里定的\ncalls: 2")
-		if got := inState(offered(t, places.County, text), api.OfferOpen); got != allOffers {
+		if got := inState(offered(t, places.County, text), api.OfferOpen); got != all {
 			t.Fatalf("%s is offered %s", commit, got)
 		}
-		form, r := edited(t, text, take(allOffers)...)
-		if got := inState(form.Offers, api.OfferTaken); got != allOffers || len(offered(t, places.County, form.Text)) > 0 {
+		form, r := edited(t, text, take(all)...)
+		if got := inState(form.Offers, api.OfferTaken); got != all || len(offered(t, places.County, form.Text)) > 0 {
 			t.Errorf("%s: taken are %s, and on offer %v", commit, got, offered(t, places.County, form.Text))
 		}
 		for _, comment := range regexp.MustCompile(`# .*`).FindAllString(text, -1) {
@@ -143,9 +147,9 @@ func TestWhatCannotApplyIsNotOffered(t *testing.T) {
 	}{
 		{"a new county", shipped, places.County, "lamps water"},
 		{"an older station", released(t, "ca5fc7b"), older, "settle service proposals review errands broken"},
-		{"no such categories", without.Text, places.County, "service visits proposals review errands"},
+		{"no such categories", without.Text, places.County, "service visits proposals review errands liaison"},
 		{"ids and names in other use", released(t, "ca5fc7b", "  visit:\n", "  errand:\n", "  union: {", "  review_group: {", "zh: 共青团", "zh: 民意参政组",
-			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle service visits broken lamps"},
+			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle service visits broken liaison lamps"},
 		{"another question", strings.Replace(shipped, "{id: lamp,", "{id: light,", 1), places.County, "water"},
 		{"all goes elsewhere", fill(t, in("public_facility", "refers.all.to=民政所")...).Text, places.County, ""},
 	} {

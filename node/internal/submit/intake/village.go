@@ -39,8 +39,11 @@ func (in Intake) villageOf(b alerts.Raised, from api.StationInfo) (found alerts.
 	village := territory.VillageAround(grid)
 	found.Homes = territory.HomesOf(b.Place, listed)
 	if village == nil {
-		return in.withoutBorders(b.Place, found.Homes, from)
+		found, there = in.withoutBorders(b.Place, found.Homes, from)
+		found.Liaison = found.Name != "" && in.hasLiaison(c, b.Place, found.Homes)
+		return found, there
 	}
+	found.Liaison = in.hasLiaison(c, b.Place, found.Homes)
 	if street := territory.StreetOf(b.Place); street != nil {
 		grid = territory.Area(street.Parent)
 	} else if unplaced {
@@ -89,10 +92,18 @@ func (in Intake) workersOf(grid string) (out []alerts.PersonID) {
 	return out
 }
 
+// hasLiaison reports whether the category asks a court's liaison, and the village has one.
+func (in Intake) hasLiaison(c alerts.Category, at alerts.Place, homes []alerts.StationID) bool {
+	return slices.Contains(c.Villagers(), alerts.CourtLiaison) && slices.ContainsFunc(in.station.People(), func(p alerts.Person) bool {
+		who := alerts.Subject{Roles: p.Roles, Grids: p.Grids, Bounds: p.Bounds}
+		return p.Has(alerts.CourtLiaison) && (slices.Contains(homes, p.Home) || who.Serves(at, []alerts.Role{alerts.CourtLiaison}))
+	})
+}
+
 // addVillage adds what was found, if that says more than the incident's home. Without the event the people of that home are
 // asked, so a failure is no error.
 func (in Intake) addVillage(ctx context.Context, to alerts.IncidentID, clientID string, found alerts.VillageFound, home alerts.StationID) {
-	more := len(found.Workers) > 0 || slices.ContainsFunc(found.Homes, func(s alerts.StationID) bool { return s != home })
+	more := found.Liaison || len(found.Workers) > 0 || slices.ContainsFunc(found.Homes, func(s alerts.StationID) bool { return s != home })
 	if more && in.station.Understands(alerts.FormatGrids) {
 		_ = in.add(ctx, alerts.Subject{}, to, clientID+"/village", &found)
 	}

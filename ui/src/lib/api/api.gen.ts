@@ -6544,7 +6544,7 @@ export interface PersonResponse {
 }
 export interface PersonWork {
   /**
-   * departments that have nobody else
+   * departments that have nobody else, in the county or for some place
    */
   departments?: string[];
   /**
@@ -7623,6 +7623,10 @@ export interface Territory {
    */
   outlines: Outline[];
   streets?: Street[];
+  /**
+   * with or without an outline
+   */
+  townships?: Coded[];
   /**
    * 0: from the station's own file
    */

@@ -59,7 +59,7 @@ export const enPeople = {
   'end.device.means': '{device} is signed out at once. Other devices of {person} go on.',
   'end.work.incidents': 'Open incidents: {n}. Others in the village are asked, or they go back to the desk.',
   'end.work.shifts': 'Planned shifts: {n}. They become gaps in the roster.',
-  'end.work.department': '{department} has nobody else: nothing can be referred to it afterwards.',
+  'end.work.department': '{department} has nobody else for some or all places: nothing can be referred to it from there afterwards.',
   'end.do': 'Yes',
   'end.not': 'No, keep it',
 

@@ -59,7 +59,7 @@ export const zhPeople = {
   'end.device.means': '{device} 立刻退出。{person} 的其他设备照常使用。',
   'end.work.incidents': '手上还有 {n} 件事没办完，将改问村里其他人或退回调度。',
   'end.work.shifts': '已排的 {n} 个班将成为空缺，请重新排班。',
-  'end.work.department': '{department}只有这一个人，之后无法再转交给该部门。',
+  'end.work.department': '{department}在有的地方只有这一个人，之后那里的事无法再转交给该部门。',
   'end.do': '确定',
   'end.not': '不，保留',
 
