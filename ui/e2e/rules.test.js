@@ -71,7 +71,7 @@ test('a county with the rules of the last release is offered what they lack, onc
   await button('去看看').click();
   await offer('路灯坏了').getByText('还没有人属于“供电所”').waitFor();
   await shot(page, 'rules-offers');
-  for (const name of ['说和了', '民意参政组', '民事服务组', '什么坏了']) await offer(name).getByRole('button', { name: '采用' }).click();
+  for (const name of ['说和了', '开证明', '走访、巡查', '民意参政组', '民事服务组', '什么坏了']) await offer(name).getByRole('button', { name: '采用' }).click();
   await offer('民风评议组').getByRole('button', { name: '不需要' }).click();
   await offer('民意参政组').getByRole('button', { name: '撤回' }).click();
   await page.reload();
@@ -305,8 +305,9 @@ test('a new round is saved once it has a place and a task', long, async () => {
   await page.getByLabel('地点', { exact: true }).selectOption({ index: 1 });
   await page.getByLabel('或整个乡镇的每个村').selectOption('韩村镇');
   await page.getByLabel('网格员', { exact: true }).check();
-  await page.getByText('辛屯村：周敏', { exact: true }).waitFor();
-  await page.getByText(/^没有人会去.*南石村/).scrollIntoViewIfNeeded();
+  await page.getByText('韩村村：赵大勇', { exact: true }).scrollIntoViewIfNeeded();
+  await page.getByText(/^没有人会去.*南石村.*柳河村/).waitFor();
+  await page.getByText(/^还没有位置.*沙窝村/).waitFor();
   await shot(page, 'rules-round-who');
   await page.getByLabel('周四').check();
   await page.getByLabel('任务内容', { exact: true }).fill('查看消防通道');

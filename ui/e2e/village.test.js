@@ -138,5 +138,12 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await worker.getByRole('region', { name: '本村还没办完的事' }).getByRole('button', { name: /矛盾纠纷/ }).waitFor();
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'visit');
+  await worker.getByRole('button', { name: '我去' }).click();
+  await worker.getByRole('button', { name: '办不了' }).waitFor();
+  await worker.getByRole('button', { name: '办好了' }).click();
+  await worker.getByLabel(/必填/).fill('三户老人都好');
+  await worker.getByRole('button', { name: '已走访' }).click();
+  await worker.getByRole('main').getByText('已经办好了').waitFor();
+  await shot(worker, 'visited');
   assert.deepEqual([strangers, failures], [[], []]);
 });

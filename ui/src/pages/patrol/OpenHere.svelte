@@ -11,8 +11,12 @@
   // Whoever visits a village finds there what else is open in it, as far as he may see it.
   const { desk, incident: i, select }: { desk: Desk; incident: Shown; select: (id: string) => void } = $props();
 
+  /** A round of a whole village has no grid, and the village's name as its words. */
+  const village = $derived(desk.county.grids.grids.find((g) => g.id === i.place.grid)?.village ?? i.place.words);
+  const grids = $derived([i.place.grid, ...desk.county.grids.grids.filter((g) => village && g.village === village).map((g) => g.id)]);
+  const isHere = ({ place }: Shown): boolean => (place.grid ? grids.includes(place.grid) : Boolean(village && place.words?.startsWith(village)));
   const others = $derived(
-    [...desk.county.incidents.values()].filter((o) => o.id !== i.id && i.place.grid && o.place.grid === i.place.grid && !isClosed(o)).sort((a, b) => realFirst(a, b) || a.grade - b.grade),
+    [...desk.county.incidents.values()].filter((o) => o.id !== i.id && isHere(o) && !isClosed(o)).sort((a, b) => realFirst(a, b) || a.grade - b.grade),
   );
 </script>
 

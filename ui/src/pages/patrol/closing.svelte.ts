@@ -53,6 +53,7 @@ export function sendUnlessUndone(desk: Desk, incident: string, what: string, act
     undo();
     const now = desk.county.incidents.get(incident);
     if (now && isClosed(now)) return;
+    if (now && !now.alarm.open) desk.alarms.answered(incident); // reporting the work answers the order to do it
     const last = actions.map((a) => desk.do(incident, a, namesPhoto(a) ? photo : undefined)).pop();
     if (!last) return;
     if (now?.mine?.closes) void last.then((item) => confirmed.set(key, item));
