@@ -120,6 +120,7 @@ var likeMoves = map[Kind]Kind{
 	KindFoundReported: KindAccepted, KindEndWithdrawn: KindAccepted, KindEndDeclined: KindStoodDown,
 	KindReferred: KindAssigned, KindReplied: KindFeedback, KindCorrected: KindGraded,
 	KindReopenDeclined: KindReopened,
+	KindCallWaived:     KindFollowedUp,
 	KindSupportSettled: KindSupportRequested,
 	KindTravelChosen:   KindEnRoute,
 	KindPublished:      KindFeedback,

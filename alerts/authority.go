@@ -96,6 +96,10 @@ func (r *Rules) postMayDecide(k Kind, in *Incident) bool {
 		return r.ForVillage(in)
 	case KindAssigned:
 		return in.awaitsWhoGoes()
+	case KindCallWaived:
+		return in.awaitsWaiver()
+	case KindJudged:
+		return in.awaitsCount()
 	case KindCancelled:
 		return in.EndsWithSilence()
 	}

@@ -78,7 +78,7 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 		return out
 	}
 	add(ClockVerify, limits.Verify, t.resolved, t.verified)
-	if i.hasReporter() {
+	if i.needsCall() || i.hasReporter() && !t.calledAfter.IsZero() {
 		add(ClockFollowUp, limits.FollowUp, t.verified, t.calledAfter)
 	}
 	return out

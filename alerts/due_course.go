@@ -11,7 +11,8 @@ var dayClocks = []ClockName{ClockDepartment, ClockClose, ClockDue, ClockVerify, 
 
 // DueCourseEvent returns the event that a station makes by itself at now, if one is due: it ends an expired test, refers
 // an incident by the rules, resolves what a village or a department has settled, passes on what a village has not, puts an incident
-// under supervision when a day clock runs out, or archives it. Merged incidents follow the one they were merged into.
+// under supervision when a day clock runs out, waives a follow-up call, counts verdicts, or archives it.
+// Merged incidents follow the one they were merged into.
 func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 	if i.Migrated != nil || i.Status == StatusMerged || i.Status == StatusArchived {
 		return nil, false
@@ -26,6 +27,9 @@ func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 		return body, true
 	}
 	if body := r.dueInVillage(i, now); body != nil {
+		return body, true
+	}
+	if body := i.dueAfterCheck(); body != nil {
 		return body, true
 	}
 	if end, over := i.finishedAt(); over {
@@ -55,11 +59,17 @@ func (i *Incident) finishedAt() (time.Time, bool) {
 	if i.Raised.Drill && i.Status.Closed() {
 		return i.endedBy().At, true // drills need no follow-up call and no verdict
 	}
+	if i.awaitsCount() {
+		return time.Time{}, false
+	}
 	switch i.Status {
 	case StatusJudged:
 		return i.Latest[FieldJudgement].At, true
 	case StatusVerified:
-		return i.Latest[FieldVerification].At, !i.hasReporter()
+		if i.noCallDue() {
+			return i.waiver().At, true
+		}
+		return i.Latest[FieldVerification].At, !i.needsCall()
 	case StatusVoid:
 		return i.Latest[FieldRegistration].At, true
 	case StatusCancelled:
@@ -89,7 +99,7 @@ func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 	if r.IsTest(i) && !i.Status.Closed() && len(i.Log) > 0 {
 		until = i.Log[0].At.Add(TestDuration)
 	}
-	if r.dueForProposal(i) != nil || r.SettledByAssignee(i) {
+	if r.dueForProposal(i) != nil || r.SettledByAssignee(i) || i.dueAfterCheck() != nil {
 		return i.Log[0].At
 	}
 	until = first(until, first(r.nextInVillage(i), r.nextWithDepartment(i)))

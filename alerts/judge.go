@@ -184,7 +184,8 @@ func (r *Rules) judgeDecision(i *Incident, e Event, field Field, s *State, parti
 	case row.when != afterClose && i.Status.Closed(), row.when == whileAlarmOpen && i.Ended != nil:
 		return Verdict{Code: Ended, Lost: i.endedBy()}
 	}
-	if !partial && !r.Moves[e.Kind].allowedFrom(i.Status) {
+	stationCounts := e.Kind == KindJudged && e.Actor == "" // the rules say from which status people count
+	if !partial && !stationCounts && !r.Moves[e.Kind].allowedFrom(i.Status) {
 		return Verdict{Code: NotOpen, Lost: i.currentDecision(e.Kind)}
 	}
 	if t, ok := e.Body.(*Transferred); ok && t.To == i.Cell {

@@ -27,6 +27,10 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 		if b.Party != ReporterParty && !i.hasParty(b.Party) && s.mergedParty(i, b.Party) == nil {
 			return Verdict{Code: Lacking, Missing: []string{"party: " + b.Party + " was not named as affected"}}
 		}
+	case *CallWaived:
+		if i.Status != StatusVerified && i.Status != StatusFollowedUp {
+			return Verdict{Code: NotOpen}
+		}
 	case *Affected:
 		if i.hasParty(b.Party) {
 			return Verdict{Code: Stands}
@@ -100,6 +104,9 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 	if v := r.judgeReferral(i, e, by, partial); !v.Accepted() {
 		return v
 	}
+	if e.Kind == KindJudged && len(i.Ratings) > 0 && i.noCallDue() {
+		return Verdict{Code: Accepted}
+	}
 	missing := r.missing(i, e.Body)
 	if e.Kind == KindJudged {
 		missing = append(missing, s.missingMergedVerdicts(r, i)...)
@@ -118,7 +125,7 @@ func (i *Incident) involved(e Event) *Ref {
 			return part
 		}
 		return participationOf(i.Checkers, e.Actor) // after reopening, somebody else must check
-	case KindFollowedUp, KindRated, KindJudged: // the reporter is not excluded: a follow-up caller writes down the verdict
+	case KindFollowedUp, KindCallWaived, KindRated, KindJudged: // the reporter is not excluded: a follow-up caller writes down the verdict
 		return participationOf(i.Handlers, e.Actor)
 	}
 	return nil

@@ -130,6 +130,7 @@ var kindTable = []kindRow{
 	incidentKind(KindSupervised, func() incidentBody { return new(Supervised) }, traits{field: FieldSupervision, maker: trustedStation}),
 	incidentKind(KindVerified, func() incidentBody { return new(Verified) }, traits{field: FieldVerification, when: afterClose}),
 	incidentKind(KindFollowedUp, func() incidentBody { return new(FollowedUp) }, traits{field: FieldFollowUp, when: afterClose}),
+	incidentKind(KindCallWaived, func() incidentBody { return new(CallWaived) }, traits{when: afterClose, informational: true, format: FormatGrids}),
 	incidentKind(KindAffected, func() incidentBody { return new(Affected) }, traits{}),
 	incidentKind(KindRated, func() incidentBody { return new(Rated) }, traits{when: afterClose}),
 	incidentKind(KindJudged, func() incidentBody { return new(Judged) }, traits{field: FieldJudgement, when: afterClose}),

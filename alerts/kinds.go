@@ -50,6 +50,7 @@ const (
 	KindSupervised   Kind = "supervised"    // 督办, or its end
 	KindVerified     Kind = "verified"      // 核查
 	KindFollowedUp   Kind = "followed_up"   // 回访
+	KindCallWaived   Kind = "call_waived"   // 不用回访
 	KindAffected     Kind = "affected"      // adds a party that may give a verdict
 	KindRated        Kind = "rated"         // one party's verdict
 	KindJudged       Kind = "judged"        // 群众评判: counts the verdicts

@@ -82,7 +82,7 @@ func (r *Rules) waiting(i *Incident, p PersonID, by ActorContext, may []Kind) Wa
 	switch _, over := i.finishedAt(); {
 	case slices.Contains(may, KindReopenDeclined):
 		return WaitingReopen
-	case over, i.Migrated != nil:
+	case over, i.Migrated != nil, i.awaitsCount():
 	case slices.Contains(may, KindVerified):
 		return WaitingVerify
 	case slices.Contains(may, KindFollowedUp),

@@ -234,7 +234,11 @@ func TestTheCourseHoldsWhateverIsTried(t *testing.T) {
 				}
 				continue
 			}
-			if from := next[e.Kind]; len(from) > 0 && !slices.Contains(from, before.Status) {
+			from := next[e.Kind]
+			if e.Kind == KindJudged && e.Actor == "" { // a station counts what came without a call, or late
+				from = []Status{StatusVerified, StatusJudged}
+			}
+			if len(from) > 0 && !slices.Contains(from, before.Status) {
 				t.Fatalf("seed %d: %s counted upon %s", seed, e.Kind, before.Status)
 			}
 			switch b := e.Body.(type) {

@@ -25,6 +25,7 @@ type ShownCourse struct {
 	Parties       []string          `json:"parties,omitempty" doc:"parties that may give a verdict besides the reporter"`
 	Ratings       []ShownRating     `json:"ratings,omitempty" doc:"hidden from handlers until they are counted"`
 	Unrated       []string          `json:"unrated,omitzero" required:"false" doc:"parties that have given no verdict yet; from the check until the count, and hidden like ratings"`
+	ToCall        []string          `json:"to_call,omitzero" required:"false" doc:"those of unrated who can be called"`
 	Judgement     *ShownJudgement   `json:"judgement,omitempty"`
 	Round         int               `json:"round,omitempty" doc:"how often it was reopened"`
 	MergedInto    IncidentID        `json:"merged_into,omitempty"`
@@ -174,7 +175,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 	}
 	if !blind {
 		if i.Status == StatusVerified || i.Status == StatusFollowedUp {
-			c.Unrated = i.unrated()
+			c.Unrated, c.ToCall = i.unrated(), i.toCall()
 		}
 		for _, v := range i.Ratings {
 			c.Ratings = append(c.Ratings, ShownRating{v.Party, v.Satisfaction, v.Words, Stamp(v.Ref.At)})
@@ -192,7 +193,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 // forHandler removes the other people involved and the public's verdicts.
 func (c *ShownCourse) forHandler() *ShownCourse {
 	c.Handlers, c.Checkers, c.Parties, c.Ratings, c.Judgement, c.InVillage = nil, nil, nil, nil, nil, false
-	c.Unrated = nil
+	c.Unrated, c.ToCall = nil, nil
 	c.ForPost = nil // it may be what another reporter said
 	for k := range c.Turns {
 		c.Turns[k].Informants = nil

@@ -224,7 +224,7 @@ func (s *State) missingMergedVerdicts(r *Rules, i *Incident) (missing []string) 
 // involvedElsewhere returns the event by which the actor handled an incident merged into i, if that excludes them
 // from making e, or nil.
 func (s *State) involvedElsewhere(i *Incident, e Event) *Ref {
-	if e.Kind != KindVerified && e.Kind != KindFollowedUp && e.Kind != KindJudged {
+	if !slices.Contains([]Kind{KindVerified, KindFollowedUp, KindCallWaived, KindJudged}, e.Kind) {
 		return nil
 	}
 	for _, m := range s.mergedInto(i) {

@@ -21,6 +21,7 @@ import (
 	"hivemesh/node/internal/health"
 	"hivemesh/node/internal/inputs"
 	"hivemesh/node/internal/inputs/mqtt"
+	"hivemesh/node/internal/ledger"
 	"hivemesh/node/internal/lifeline"
 	"hivemesh/node/internal/listen"
 	"hivemesh/node/internal/lists"
@@ -292,6 +293,7 @@ func (n *Node) newWeb() {
 	cfg.Numbered = n.archive.Numbered
 	if n.archive.Indexed() {
 		cfg.History = n.archive
+		cfg.Ledgers = ledger.Reader{County: n.county, View: n.view, Archive: n.archive}.Month
 	}
 	if n.accessLog != nil {
 		cfg.AccessLog = staffLog{n.accessLog, n.people}

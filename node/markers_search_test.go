@@ -52,6 +52,7 @@ var readingRoutes = []string{
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips", "/v1/unrung",
 	"/v1/reviews",
+	"/v1/ledger", "/v1/ledger.xlsx",
 	"/v1/access-log",
 	"/v1/incidents/{id}/division", "/v1/incidents?number={number}",
 	"/v1/incidents/{id}/covered",

@@ -108,7 +108,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"published":    "words answer code", // bulletin_test.go follows its words
 	"street_found": "street name", "village_found": "name",
 
-	"found_reported": "", "end_withdrawn": "", "end_declined": "",
+	"found_reported": "", "end_withdrawn": "", "end_declined": "", "call_waived": "",
 
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "",
 }

@@ -25,6 +25,7 @@ var rooms = []string{
 	"node/internal/covered",
 	"node/internal/archive",
 	"node/internal/attachments",
+	"node/internal/ledger",
 	"node/internal/submit",
 	"node/internal/cards",
 	"node/internal/maps",

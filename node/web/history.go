@@ -304,9 +304,13 @@ func (s *historyServer) historySteps(ctx context.Context, c *call, in *historySt
 // requireHistory is this station's history. Village stations have none: they are small and could be stolen.
 func requireHistory(history History) (History, error) {
 	if history == nil {
-		return nil, api.NewProblem(http.StatusNotFound, "no_history", "this station keeps no history; police posts and centres do", "ask there")
+		return nil, noHistory()
 	}
 	return history, nil
+}
+
+func noHistory() error {
+	return api.NewProblem(http.StatusNotFound, "no_history", "this station keeps no history; police posts and centres do", "ask there")
 }
 
 func pageToken(m alerts.PageCursor) string { return fmt.Sprintf("%d~%s~%s", m.Raised, m.ID, m.Cell) }

@@ -54,6 +54,8 @@ type Config struct {
 
 	Clock countyClock // nil: the time of Now is always known, and cannot be confirmed
 
+	Ledgers ledgers // nil: this station keeps no history
+
 	Factors secondFactors // nil: passwords are refused if the county demands a second factor
 
 	Signals plainhttp.Inputs // takes what is sent to the URLs of inputs; nil: there are none
@@ -170,6 +172,7 @@ func New(cfg Config) *Server {
 		newPhraseServer(p),
 		inputServer{cfg.Inputs},
 		newReviewServer(p),
+		ledgerServer{cfg.Ledgers, p.attempts, p.now},
 		newBulletinServer(p, bulletins),
 		upgradeServer{cfg.Upgrades, p.tracker},
 		newRulesFormServer(p),

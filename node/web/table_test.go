@@ -280,6 +280,9 @@ func routeTable() map[string]routeRow {
 		"GET /v1/reports/figures.xlsx": same("", overseer),
 		"GET /v1/reports/coverage.csv": same("", overseer),
 
+		"GET /v1/ledger":      same("", but(signed, alerts.KioskRole)),
+		"GET /v1/ledger.xlsx": same("", but(signed, alerts.KioskRole)),
+
 		"GET /v1/roster":                same("", inOffice),
 		"GET /v1/roster/mine":           same("", signed),
 		"POST /v1/roster":               same(planned, atDesk+" admin"),

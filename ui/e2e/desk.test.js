@@ -221,6 +221,8 @@ test('incidents to verify and to call about have lists of their own', { timeout:
   await detail(caller).getByRole('link', { name: '回电 0316-6600123' }).waitFor();
   await shot(caller, 'to-call');
   await press(caller, '回访');
+  assert.ok(await caller.getByRole('dialog').getByRole('button', { name: '确定' }).isDisabled(), 'no result of the call is preselected');
+  await caller.getByRole('dialog').getByLabel('接通', { exact: true }).check();
   await caller.getByRole('dialog').getByRole('button', { name: '确定' }).click();
   await detail(caller).locator('.state').getByText('已回访').waitFor();
   await caller.context().close();

@@ -157,6 +157,7 @@ inSmallCounty((seats) => {
     await reads(await tab(li, '经过'), '求援结束');
     const followUp = await opens('caller-bai', '回访');
     await reads(followUp, '138 0000 0002');
+    await followUp.getByLabel('接通', { exact: true }).check();
     await followUp.getByRole('group', { name: /^并入件报警人/ }).getByLabel('满意', { exact: true }).check();
     await shot(followUp.page(), 'follow-up');
     await touch(followUp, '确定');

@@ -168,6 +168,56 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await song.context().close();
 });
 
+test('the township checks the quarrels at once, and nobody is called', { timeout: 300_000 }, async () => {
+  const unhappy = (await li.get('/v1/incidents?category=dispute')).incidents.find((i) => i.note?.includes('一垄')).id;
+  const status = async (id) => (await li.get(`/v1/incidents/${id}`)).status;
+  await press(desk, '等核查 3');
+  await press(desk, '一起核查');
+  const checks = desk.getByRole('dialog');
+  await press(checks, '全选');
+  await button(checks, '核查通过 3 件').waitFor();
+  await atKiosk(`/v1/incidents/${unhappy}/events`, { kind: 'rated', party: 'reporter', satisfaction: 'unsatisfied', words: '地还没退' }, kiosk);
+  await checks.getByRole('listitem').filter({ hasText: /调解成功.*地还没退.*请打开单独处理/s }).waitFor();
+  await look(desk, 'checks');
+
+  // A colleague is faster with the first one.
+  await desk.route('**/events', async (route) => {
+    await li.post(new URL(route.request().url()).pathname, { kind: 'verified', passed: true });
+    await route.continue();
+  }, { times: 1 });
+  await press(checks, '核查通过 2 件');
+  await checks.getByText(/1 件核查通过。\s*1 件没记上/).waitFor();
+  await look(desk, 'checked');
+  assert.equal(await status(unhappy), 'resolved');
+  await press(checks.getByRole('listitem').first(), '打开');
+  await desk.getByText(/^不用打回访电话/).waitFor();
+  await look(desk, 'no-call');
+  await press(desk, '知道了');
+  await press(desk, /^未办结/);
+
+  await li.post(`/v1/incidents/${unhappy}/events`, { kind: 'verified', passed: true });
+  await until(async () => (await status(unhappy)) === 'reopened');
+  await li.post(`/v1/incidents/${unhappy}/events`, { kind: 'cancelled', reason: '另行起诉' });
+});
+
+test('her ledger comes from the post while her phone is at the box', { timeout: 300_000 }, async () => {
+  await worker.getByRole('button', { name: /周敏/ }).click();
+  await press(worker, '工作台账');
+  const ledger = worker.getByRole('dialog');
+  await ledger.getByText('共 3 件').waitFor();
+  assert.equal(await ledger.getByRole('row', { name: /矛盾纠纷 辛屯村 调解成功/ }).count(), 2);
+  await look(worker, 'ledger');
+  const [file] = await Promise.all([worker.waitForEvent('download'), press(worker, '存成文件')]);
+  assert.equal(await file.failure(), null);
+  await worker.emulateMedia({ media: 'print' });
+  assert.doesNotMatch(await worker.locator('body').innerText(), /周敏|菜园|存成文件/);
+  await shot(worker, 'ledger-printed');
+  await worker.emulateMedia({ media: null });
+  await press(worker, '上个月');
+  await ledger.getByText('这个月没有记录').waitFor();
+  await closeSheet(worker);
+});
+
 test('one lamp goes to the power company by the rules, and others by her hand', { timeout: 300_000 }, async () => {
   const power = await onDuty('power-shi');
   await changeRules(/^ {2}public_facility:\n/m, '$&    refers: [{question: about, answer: lamp, to: power, instructions: 请派人检修}]\n');

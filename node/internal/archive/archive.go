@@ -50,8 +50,8 @@ type Config struct {
 	Log     *zap.Logger
 }
 
-// Archive is a station's knowledge of past incidents. Find, Report, Steps and Reads need an index; the other methods also work
-// without one.
+// Archive is a station's knowledge of past incidents. Find, Report, Steps, Reads and WorkedOn need an index; the other methods also
+// work without one.
 type Archive struct {
 	peer   Peer
 	county *county.County

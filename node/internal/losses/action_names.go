@@ -67,6 +67,7 @@ var actionNames = map[alerts.Kind]string{
 	alerts.KindJudged:           "汇总群众评判",
 	alerts.KindReopenAsked:      "评议后提请重办",
 	alerts.KindReopenDeclined:   "答复不予重办",
+	alerts.KindCallWaived:       "记下没法回访",
 	alerts.KindReopened:         "发回重办",
 	alerts.KindArchived:         "归档",
 	alerts.KindCellChanged:      "调整片区",

@@ -134,6 +134,7 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 		return &alerts.Verified{Passed: pick(p, true, true, false), Words: p.word()}
 	},
 	alerts.KindFollowedUp: func(p *play) alerts.Body { return &alerts.FollowedUp{Reached: true, Words: p.word()} },
+	alerts.KindCallWaived: func(*play) alerts.Body { return &alerts.CallWaived{} },
 	alerts.KindAffected:   func(p *play) alerts.Body { return &alerts.Affected{Party: p.word()} },
 	alerts.KindRated: func(p *play) alerts.Body {
 		return &alerts.Rated{Party: alerts.ReporterParty, Satisfaction: pick(p, alerts.Satisfied, alerts.Unsatisfied), Words: p.word()}

@@ -1,6 +1,7 @@
 package scheduler
 
 import (
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -65,14 +66,17 @@ func (s *Scheduler) targetArchived(b alerts.IncidentHeader) bool {
 	return ok && into.Status == alerts.StatusArchived && s.county.Understands(alerts.FormatRunCard)
 }
 
-// followUpAtOnce resolves what has been settled, and refers what the rules send to a department. No clock decides that.
+// dueAtOnce are the decisions that wait for no clock.
+var dueAtOnce = []alerts.Kind{alerts.KindResolved, alerts.KindReferred, alerts.KindCallWaived, alerts.KindJudged}
+
+// followUpAtOnce resolves what has been settled, refers what the rules send to a department, waives calls and counts verdicts.
 func (s *Scheduler) followUpAtOnce(now, countyTime time.Time) {
 	for _, b := range s.view.ChecksBefore(countyTime) {
 		i, ok := s.view.Shown(b.ID)
 		if !ok {
 			continue
 		}
-		if body, due := s.county.Rules().DueCourseEvent(i, countyTime); due && (body.Kind() == alerts.KindResolved || body.Kind() == alerts.KindReferred) {
+		if body, due := s.county.Rules().DueCourseEvent(i, countyTime); due && slices.Contains(dueAtOnce, body.Kind()) {
 			s.checkLifecycle(i, false, now, countyTime)
 		}
 	}
@@ -85,6 +89,9 @@ func (s *Scheduler) checkLifecycle(i *alerts.Incident, archive bool, now, county
 	body, ok := s.county.Rules().DueCourseEvent(i, countyTime)
 	if archive {
 		body, ok = &alerts.Archived{}, true
+	}
+	if ok && (body.Kind() == alerts.KindCallWaived || body.Kind() == alerts.KindJudged) {
+		ok = s.county.Understands(alerts.FormatGrids)
 	}
 	if _, agreed := s.peer.AgreedTime(); ok && !agreed && body.Kind() == alerts.KindArchived {
 		return // archiving deletes the caller's number, so it waits for the end of a dispute

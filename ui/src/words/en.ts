@@ -29,6 +29,8 @@ import { enTalk } from './en/talk';
 import { enEnding } from './en/ending';
 import { enStreets } from './en/streets';
 import { enBoard } from './en/board';
+import { enLedger } from './en/ledger';
+import { enChecks } from './en/checks';
 import { enReview } from './en/review';
 import { enOffers } from './en/offers';
 import { enBox } from './en/box';
@@ -101,6 +103,8 @@ export const en: Record<keyof typeof zh, string> = {
   ...enEnding,
   ...enStreets,
   ...enBoard,
+  ...enLedger,
+  ...enChecks,
   ...enReview,
   ...enOffers,
 };

@@ -99,6 +99,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
       return say(body['passed'] ? 'kind.verified' : 'kind.verified.not');
     case 'followed_up':
       return say(body['reached'] ? 'kind.followed_up' : 'kind.followed_up.not');
+    case 'call_waived':
+      return say(line.by ? 'course.nonumber' : 'kind.call_waived');
     case 'rated':
       return say('kind.rated', { verdict: sayName('rating', text(body['satisfaction'])) });
     case 'incident_read':

@@ -28,6 +28,8 @@ import { zhTalk } from './zh/talk';
 import { zhEnding } from './zh/ending';
 import { zhStreets } from './zh/streets';
 import { zhBoard } from './zh/board';
+import { zhLedger } from './zh/ledger';
+import { zhChecks } from './zh/checks';
 import { zhReview } from './zh/review';
 import { zhOffers } from './zh/offers';
 import { zhBox } from './zh/box';
@@ -99,6 +101,8 @@ export const zh = {
   ...zhEnding,
   ...zhStreets,
   ...zhBoard,
+  ...zhLedger,
+  ...zhChecks,
   ...zhReview,
   ...zhOffers,
 } as const;

@@ -547,6 +547,17 @@ export type Action =
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
+      kind: 'call_waived';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+    }
+  | {
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
       kind: 'affected';
       party: string;
       /**
@@ -1457,6 +1468,7 @@ export interface Shown {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -1590,6 +1602,10 @@ export interface Shown {
   thread?: ShownWord[];
   timeline?: ShownLine[];
   /**
+   * those of unrated who can be called
+   */
+  to_call?: string[];
+  /**
    * answers to the guided questions, by question
    */
   told?: {
@@ -1685,6 +1701,7 @@ export interface ShownRef {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -1763,6 +1780,7 @@ export interface ShownAlarm {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -2154,6 +2172,7 @@ export interface ShownLine {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -4525,6 +4544,7 @@ export interface HeldText {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -4812,6 +4832,7 @@ export interface HistoryStep {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -5062,6 +5083,7 @@ export interface IncidentDetail {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -5198,6 +5220,10 @@ export interface IncidentDetail {
    */
   thread?: ShownWord[];
   timeline?: ShownLine[];
+  /**
+   * those of unrated who can be called
+   */
+  to_call?: string[];
   /**
    * answers to the guided questions, by question
    */
@@ -5578,6 +5604,28 @@ export interface Landmark {
   name: string;
   place: Point;
 }
+export interface Ledger {
+  /**
+   * such as 2026-03
+   */
+  month: string;
+  /**
+   * the earliest first
+   */
+  rows: LedgerRow[];
+}
+export interface LedgerRow {
+  /**
+   * when you first worked on it in this month
+   */
+  date: string;
+  kind: Text;
+  outcome: Text;
+  /**
+   * empty: unknown
+   */
+  village: string;
+}
 export interface ListChoices {
   /**
    * the clerk accepts the losses of the preview
@@ -5816,6 +5864,7 @@ export interface Lost {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -6184,6 +6233,7 @@ export interface MoveView {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -6434,6 +6484,7 @@ export interface PatchedIncident {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'
@@ -7275,6 +7326,7 @@ export interface StoodDownFrame {
     | 'supervised'
     | 'verified'
     | 'followed_up'
+    | 'call_waived'
     | 'affected'
     | 'rated'
     | 'judged'

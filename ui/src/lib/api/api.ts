@@ -66,6 +66,7 @@ export type { Division } from './api.gen';
 export type { ShownCheckIn } from './api.gen';
 
 export type { Review, ReviewsResponse } from './api.gen';
+export type { Ledger } from './api.gen';
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';
 export type { Bulletin, BulletinItem, ShownProposal as Proposal } from './api.gen';
 export type { ShownLandmark as NearbyLandmark, ShownNearby as Nearby } from './api.gen';

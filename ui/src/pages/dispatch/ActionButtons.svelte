@@ -10,6 +10,7 @@
   import { say } from '../../words/words.svelte';
   import { stepOfOthers, type ActionButton } from './buttons';
   import { keyOf } from './commands';
+  import { needsNoCall } from './followup';
 
   // The row of an incident's usual actions; the others are behind "more".
   const { desk, incident: i, map, near, more, filled, act }: {
@@ -39,6 +40,8 @@
 
 {#if next && nextBy.length}
   <p class="quiet">{say('desk.next.others', { step: say(next.word), roles: nextBy.map(roleName).join(' / ') })}</p>
+{:else if needsNoCall(i)}
+  <p class="quiet">{say('course.uncalled')}</p>
 {/if}
 <div class="row" role="group" aria-label={say('dispatch.actions')} onclickcapture={(e) => measure(e.currentTarget)}>
   {#each near as a (a.does)}

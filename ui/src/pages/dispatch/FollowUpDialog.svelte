@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { may } from '../../lib/incident/decisions';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import CallLink from '../../parts/CallLink.svelte';
   import Dialog from '../../parts/Dialog.svelte';
@@ -14,12 +15,19 @@
   const { desk, incident: i, calls, close }: { desk: Desk; incident: Shown; calls: boolean; close: () => void } = $props();
 
   // svelte-ignore state_referenced_locally
-  const draft = new Draft<FollowUp>(`${calls ? 'call' : 'verdicts'}.${i.id}`, { call: calls ? 'reached' : '', words: '', verdicts: {} });
+  const draft = new Draft<FollowUp>(`${calls ? 'call' : 'verdicts'}.${i.id}`, { call: '', words: '', verdicts: {} });
   const form = draft.value;
 
   const merged = $derived(allMergedInto(i.id, [...desk.county.incidents.values()]));
   const parties = $derived(unratedParties(i, merged));
-  const actions = $derived(followUpActions(form, parties, i.waiting === 'follow_up'));
+  const hasVerdict = $derived(!!i.ratings?.length || parties.some((party) => form.verdicts[party]?.satisfaction));
+  const mayCount = $derived(hasVerdict && (calls || i.waiting === 'follow_up'));
+  const actions = $derived(calls && !form.call ? [] : followUpActions(form, parties, mayCount, may(i, 'call_waived') ? i.to_call : parties));
+
+  const hasNumber = $derived([i, ...merged].some((o) => parties.includes(o === i ? 'reporter' : `reporter:${o.id}`) && (o.caller?.number ?? o.caller?.elsewhere)));
+  const results = $derived(
+    (['reached', 'unreached', 'givenup', 'nonumber'] as const).filter((c) => c !== 'nonumber' || (!hasNumber && may(i, 'call_waived'))),
+  );
 
   function note(party: string, said: FollowUp['verdicts'][string]): void {
     form.verdicts = { ...form.verdicts, [party]: { ...form.verdicts[party], ...said } };
@@ -42,7 +50,7 @@
       {#if o.caller?.number}<p>{partyWords(`reporter:${o.id}`)} {o.caller.name ?? ''} <span class="call"><CallLink number={o.caller.number} /></span></p>{/if}
     {/each}
     {#if calls}
-      {#each ['reached', 'unreached', 'givenup'] as const as c (c)}
+      {#each results as c (c)}
         <label class="choice"><input type="radio" name="call" value={c} bind:group={form.call} /> {say(`course.${c}`)}</label>
       {/each}
     {/if}
@@ -61,7 +69,7 @@
         {/if}
       </fieldset>
     {/each}
-    {#if calls}<label>{say('course.words')} <textarea rows="2" bind:value={form.words} maxlength="1000"></textarea></label>{/if}
+    {#if calls && form.call !== 'nonumber'}<label>{say('course.words')} <textarea rows="2" bind:value={form.words} maxlength="1000"></textarea></label>{/if}
     {#if actions.some((a) => a.kind === 'judged')}<p role="status">{say('course.verdict.counts')}</p>{/if}
     <button type="submit" class="act" disabled={!actions.length}>{say('dispatch.confirm')}</button>
   </form>

@@ -5,6 +5,7 @@
   import { dispatchRoles, has } from '../../lib/session/session.svelte';
   import CutShort from '../../parts/CutShort.svelte';
   import { say } from '../../words/words.svelte';
+  import ChecksDialog from './ChecksDialog.svelte';
   import { digitsOf } from './find';
   import { Search } from './search.svelte';
   import { mergedInto } from './merged';
@@ -43,6 +44,7 @@
   // svelte-ignore state_referenced_locally
   let list = $state<Listed>(has(desk.session.person, ['follow_up_caller']) && !has(desk.session.person, dispatchRoles) ? 'follow_up' : 'open');
   let held = $state(false);
+  let checking = $state(false);
   let typed = $state('');
   let height = $state(0);
   let head: ReturnType<typeof QueueHead>;
@@ -120,6 +122,11 @@
     if (first) choose(first);
   }
 
+  function endChecks(): void {
+    checking = false;
+    void desk.county.loadWaiting(desk.client).catch(() => undefined); // more may wait than one answer holds
+  }
+
   const none = $derived(typed.trim() ? 'desk.queue.none' : rows.folded.length ? 'desk.queue.calm' : 'dispatch.queue.empty');
 </script>
 
@@ -143,6 +150,7 @@
 
 <section class="queue" aria-label={say('dispatch.queue')} data-queue>
   <QueueHead bind:this={head} bind:list bind:typed count={(of) => all.filter((i) => listed(i, of)).length} waiting={rows.waiting} release={() => (held = false)} {openFirst} />
+  {#if list === 'verify' && !typed && found.length > 1}<button type="button" class="together" onclick={() => (checking = true)}>{say('checks.title')}</button>{/if}
   {#if search.incomplete}<p class="quiet searching" role="status">{say('earlier.searching')}</p>{/if}
   {#if deep}<CutShort county={desk.county} older={list === 'all' || !found.length} />{/if}
   <div class="rows" role="presentation" onpointerenter={() => (held = true)} onpointerleave={() => (held = false)}>
@@ -158,6 +166,7 @@
     <QueueFold label={say('queue.village', { n: wanted.folded.length })} ids={rows.folded} {chosenID} {held} {rowHeight} {row} />
   </div>
 </section>
+{#if checking}<ChecksDialog {desk} waiting={found} {choose} close={endChecks} />{/if}
 
 <style>
   .queue,
@@ -169,7 +178,8 @@
   .queue {
     border-right: 1px solid var(--line);
   }
-  .searching {
+  .searching,
+  .together {
     margin: 4px 20px;
   }
   .rows {

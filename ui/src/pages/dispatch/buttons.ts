@@ -7,6 +7,7 @@ import type { Key } from '../../words/words.svelte';
 import type { CommandID } from './commands';
 import type { CourseAction, Decision } from './decision';
 import { foundCodes, publicAsks } from './facts';
+import { needsNoCall } from './followup';
 
 /** The forms that change what was reported. They share one dialog. */
 const edits = ['describe', 'last_seen', 'correct', 'caller', 'asked'] as const;
@@ -43,7 +44,8 @@ export function editsOf(i: Shown, c: Category | undefined): Edit[] {
 export function actionButtons(i: Shown, c: Category | undefined, rings: boolean, elsewhere: boolean): { near: ActionButton[]; more: ActionButton[] } {
   const allowed = (rows: Row[]): ActionButton[] => rows.filter(([kind]) => kind === undefined || may(i, kind)).map(([, act]) => act);
   const acts = allowed(isClosed(i) ? over(i) : going(i, c, elsewhere));
-  const near = isClosed(i) ? 2 : 3;
+  // Where nothing is left to do, no button invites it: archiving early would end the reporter's time to rate.
+  const near = needsNoCall(i) ? 0 : isClosed(i) ? 2 : 3;
   return { near: acts.slice(0, near), more: [...allowed(topOfMenu(i, c, rings)), ...acts.slice(near)] };
 }
 
@@ -114,7 +116,7 @@ function over(i: Shown): Row[] {
   add(i.status === 'verified' && i.source !== 'input_fault', 'followed_up', 'followed_up', 'course.follow');
   add(i.status === 'followed_up', 'rated', 'rated', 'course.rate');
   add(i.status === 'followed_up', 'judged', 'judged', 'course.judge');
-  add(i.status === 'followed_up' || i.waiting === 'follow_up', 'affected', 'affected', 'course.party');
+  add(i.status === 'followed_up' || i.waiting === 'follow_up' || needsNoCall(i), 'affected', 'affected', 'course.party');
   add(i.status === 'merged', 'unmerged', 'unmerged', 'course.unmerge');
   add(i.may ? true : ['judged', 'void', 'cancelled'].includes(i.status), 'archived', 'archived', 'course.archive');
   add(!['archived', 'merged'].includes(i.status), 'reopened', 'reopened', 'course.reopen');

@@ -6,9 +6,15 @@ it.each<[FollowUp['call'], string[], boolean, string]>([
   ['reached', [], true, 'followed_up,judged'],
   ['reached', ['reporter', '东邻'], true, 'followed_up,rated'],
   ['unreached', ['reporter'], true, 'followed_up'],
+  ['nonumber', ['reporter'], true, 'call_waived'],
   ['', ['reporter'], true, 'rated,judged'],
   ['', ['reporter'], false, 'rated'],
 ])('counts only when every party has given a verdict: call %s, open %j, may count %s', (call, unrated, mayCount, want) => {
   const actions = followUpActions({ call, words: '', verdicts: { reporter: { satisfaction: 'partly' } } }, unrated, mayCount);
   expect(actions.map((a) => a.kind).join()).toBe(want);
+});
+
+it('does not wait for the verdict of somebody who cannot be called', () => {
+  const actions = followUpActions({ call: 'reached', words: '', verdicts: { reporter: { satisfaction: 'partly' } } }, ['reporter', 'reporter:b'], true, ['reporter']);
+  expect(actions.map((a) => a.kind).join()).toBe('followed_up,rated,call_waived,judged');
 });

@@ -1,11 +1,16 @@
 import type { Action, Shown } from '../../lib/api/api';
+import { factsOf } from '../../lib/api/earlier';
 
 export const satisfactions = ['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const;
 
+/** Whether the incident was checked and nobody has to be called about it. */
+export const needsNoCall = (i: Shown): boolean =>
+  i.status === 'verified' && !i.waiting && factsOf(i).some((l) => l.kind === 'call_waived') && !i.to_call?.length;
+
 /** What the follow-up caller has entered. */
 export interface FollowUp extends Record<string, unknown> {
-  /** Empty: the call is already recorded. */
-  call: '' | 'reached' | 'unreached' | 'givenup';
+  /** Empty: the call is already recorded, or nothing is chosen yet. */
+  call: '' | 'reached' | 'unreached' | 'givenup' | 'nonumber';
   words: string;
   verdicts: Record<string, { satisfaction?: (typeof satisfactions)[number] | undefined; words?: string }>;
 }
@@ -16,15 +21,18 @@ export function unratedParties(i: Shown, merged: Shown[]): string[] {
   return i.unrated ?? all.filter((party) => !i.ratings?.some((r) => r.party === party));
 }
 
-/** The call, the verdicts and, once every party has given one, their count. */
-export function followUpActions({ call, words, verdicts }: FollowUp, unrated: string[], mayCount: boolean): Action[] {
+/** The call, the verdicts and, once every party that is due a call has given one, their count. */
+export function followUpActions({ call, words, verdicts }: FollowUp, unrated: string[], mayCount: boolean, due = unrated): Action[] {
   const said = (text = ''): { words?: string } => (text.trim() ? { words: text.trim() } : {});
+  if (call === 'nonumber') return [{ kind: 'call_waived' }];
   const actions: Action[] = call ? [{ kind: 'followed_up', reached: call === 'reached', ...(call === 'givenup' ? { given_up: true } : {}), ...said(words) }] : [];
   if (call && call !== 'reached') return actions;
   for (const party of unrated) {
     const verdict = verdicts[party];
     if (verdict?.satisfaction) actions.push({ kind: 'rated', party, satisfaction: verdict.satisfaction, ...said(verdict.words) });
   }
-  if (mayCount && unrated.every((party) => verdicts[party]?.satisfaction)) actions.push({ kind: 'judged' });
-  return actions;
+  const open = unrated.filter((party) => !verdicts[party]?.satisfaction);
+  if (!mayCount || open.some((party) => due.includes(party))) return actions;
+  if (open.length) actions.push({ kind: 'call_waived' });
+  return [...actions, { kind: 'judged' }];
 }

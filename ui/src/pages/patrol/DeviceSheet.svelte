@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
+  import { isOfDepartment } from '../../lib/county/delivery';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { flawTimes } from '../../lib/time/times';
   import Dialog from '../../parts/Dialog.svelte';
@@ -12,6 +13,7 @@
   import { say } from '../../words/words.svelte';
   import { withoutPush } from '../../lib/browser/agent';
   import BellDialog from './BellDialog.svelte';
+  import LedgerDialog from './LedgerDialog.svelte';
   import OtherAddress from './OtherAddress.svelte';
   import { isNeverRung } from './phone';
   import { isOffline, sharedWords } from './sharing';
@@ -36,6 +38,7 @@
   let bell = $state<'bell' | 'rest'>();
   let addresses = $state(false);
   let held = $state(false);
+  let ledger = $state(false);
   let busy = $state(false);
 
   onMount(() => desk.loadNeighbours());
@@ -59,6 +62,8 @@
 
 {#if held}
   <HeldDialog {desk} {close} />
+{:else if ledger}
+  <LedgerDialog {desk} {close} />
 {:else if bell}
   <BellDialog {desk} part={bell} {close} />
 {:else if addresses}
@@ -83,6 +88,7 @@
       {#each desk.county.mySlots.slice(0, 2) as s (s.from + s.post)}
         <p>{say('roster.mine', { time: flawTimes(s.from, s.until), post: desk.county.stationName(s.post), duty: say(`duty.${s.duty}`) })}</p>
       {/each}
+      {#if !isOfDepartment(desk.session.person)}<button type="button" onclick={() => (ledger = true)}>{say('ledger.title')}</button>{/if}
       <div class="row">
         <button type="button" onclick={() => map(!mapped)}>{say(mapped ? 'phone.map.hide' : 'patrol.alarm.look')}</button>
         {#if rung && desk.own.duty}<button type="button" onclick={() => map(true, true)}>{say('patrol.position.hand')}</button>{/if}

@@ -112,6 +112,7 @@ export const history = {
   'past.supervised': 'Supervision',
   'past.verified': 'Checked',
   'past.followed_up': 'Followed up',
+  'past.call_waived': 'No call needed',
   'past.affected': 'Party named',
   'past.rated': 'Verdict',
   'past.judged': 'Verdicts counted',

@@ -111,6 +111,7 @@ export const history = {
   'past.supervised': '督办',
   'past.verified': '核查',
   'past.followed_up': '回访',
+  'past.call_waived': '不用回访',
   'past.affected': '相关方',
   'past.rated': '评价',
   'past.judged': '算评价结果',
