@@ -218,6 +218,9 @@
     }
   }
   @media screen {
+    tbody tr {
+      height: 49px; /* with or without a button */
+    }
     .other {
       display: none;
     }

@@ -62,6 +62,11 @@
   const category = (id: string): string => officialWords(categories.find((c) => c.id === id), id);
   const station = (id: string): string => stationName(stations, id);
   const counts = (of: HistoryIncident['verdicts']): string => ratings.filter((v) => of[v]).map((v) => `${say(`rating.${v}`)} ${of[v]}`).join(' ') || '–';
+
+  function where(m: HistoryIncident): string {
+    const place = erased.includes(m.id) ? '' : (m.place ?? '');
+    return [m.township, place.startsWith(m.village ?? '') ? '' : m.village, place].filter(Boolean).join(' ') || station(m.station);
+  }
 </script>
 
 <p role="status">{say(more ? 'history.count.more' : 'history.count', { n: incidents.length })}</p>
@@ -94,7 +99,7 @@
           <td><DeviceMark of={m} category={categories.find((c) => c.id === m.category)} />{category(m.category)}{#if m.drill} <strong>{say('app.drill')}</strong>{/if}</td>
           <td><GradeMark grade={m.grade} word /></td>
           <td>{sayName('status', m.status)}{#if m.rounds} <span class="quiet">{say('history.rounds', { n: m.rounds })}</span>{/if}</td>
-          <td><Written text={[m.township, m.village, erased.includes(m.id) ? '' : m.place].filter(Boolean).join(' ') || station(m.station)} /></td>
+          <td><Written text={where(m)} /></td>
           <td class="said"><Written text={erased.includes(m.id) ? '' : m.said} /></td>
           <td class="figures">{between(m.raised_at, m.answered_at)}</td>
           <td class="figures">{between(m.raised_at, m.dispatched_at)}</td>

@@ -155,7 +155,7 @@ export const history = {
   'history.list.back': '返回统计',
   'history.n.rated': '评价份数',
   'history.base.counts': '单位：件。各栏都以“事项”为基数。',
-  'history.base.verdicts': '核查、回访、评判以“办结”的件数为基数。评价按份计，给出就算，重办前的也算；“评价份数”不含未表态。',
+  'history.base.verdicts': '核查、回访、评判以“办结”的件数为基数。评价按份计，给出就算，重办前的也算；“评价份数”不含“不评价”。',
   'history.base.ends': '单位：份。每件事每人的首次、最后评价各算一份，以“评价份数”为基数。',
   'history.base.results': '单位：件。各栏都是“事项”里的件数；同类事项有多少，看“类别”表。',
   'history.cover.stations': '装了设备的站点',

@@ -69,7 +69,7 @@ export const month = {
   'month.of.judged': '已评判',
   'month.of.partly': '基本满意的评价（每份一行）',
   'month.of.unsatisfied': '不满意的评价（每份一行）',
-  'month.of.no_opinion': '未表态的评价（每份一行）',
+  'month.of.no_opinion': '选了“不评价”的（每份一行）',
   'month.of.tally_base': '全部',
   'month.list.withheld': '另有 {n} 件是您经办的，评判之后才列出。',
   'month.and': '、',
