@@ -32,7 +32,7 @@ type Request struct {
 	Since    time.Time
 }
 
-// Small reports whether an incident is the village's everyday work, for which nobody is texted or called even if he is assigned.
+// Small reports whether an incident is the village's everyday work, of which even an assignment is pushed quietly.
 func Small(r *alerts.Rules, i *alerts.Incident) bool {
 	return len(i.Waves)+len(i.Support) == 0 && i.Grade == alerts.Grade4 && r.CategoryOf(i).Level == alerts.LevelVillage && !r.Discreet(i)
 }

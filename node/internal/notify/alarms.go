@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/asked"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/share"
@@ -47,7 +46,7 @@ type summoned struct {
 	nth    int  // in his wave, from 0
 }
 
-// urgent reports whether the waves of an incident ring telephones. Any but a small one rings for an assignment or a call for support.
+// urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment or a call for support.
 func urgent(i *alerts.Incident) bool { return i.AlarmOpen() && i.Grade <= alerts.Grade2 }
 
 // alarmsLocked brings the alarms up to date and returns them: the confirmed ones first, each by how serious it is.
@@ -57,9 +56,6 @@ func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 	at := sync.OnceValue(n.cfg.Presence.Whereabouts)
 	for _, i := range n.bell.View.Open() {
 		if !i.MaySummon() || !i.RingsPhones() || i.Migrated != nil {
-			continue
-		}
-		if asked.Small(n.bell.County.Rules(), i) {
 			continue
 		}
 		a := cmp.Or(was[i.ID], &alarm{seen: map[string]time.Time{}, homes: map[alerts.StationID]bool{}, held: map[heldKey]string{}})

@@ -182,21 +182,11 @@ func TestOneCardTextsTwentyAndCallsThreeWithinItsBudget(t *testing.T) {
 	})
 }
 
-func TestNobodyIsTextedAboutASmallIncident(t *testing.T) {
-	atThePost(t, func(p *post) {
-		in := p.Raise(alerts.Raised{Category: "public_facility"})
-		p.desk(in, &alerts.Assigned{Person: "vol-gao"})
-		p.gets("vol-gao", time.Minute)
-		p.desk(in, &alerts.Graded{Grade: alerts.Grade3})
-		p.gets("vol-gao", time.Minute, "【蜂巢任务】派你前往：")
-	})
-}
-
 func TestEverydayTasksLeaveHalfTheBudgetToAlarms(t *testing.T) {
 	atThePost(t, func(p *post) {
 		p.settings.SMSPerDay = new(2)
 		p.restart()
-		for _, category := range []string{"fraud", "other"} {
+		for _, category := range []string{"public_facility", "service"} {
 			p.desk(p.Raise(alerts.Raised{Category: category}), &alerts.Assigned{Person: "vol-gao"})
 		}
 		p.gets("vol-gao", time.Minute, "【蜂巢任务】派你前往：")

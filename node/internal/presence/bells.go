@@ -186,12 +186,10 @@ func (t *Tracker) bellsNow(alive map[alerts.StationID]bool) countyBells {
 	return c
 }
 
-// of reports whether some station can text a person, and whether he has any bell. Without texts only a push counts.
-func (c *countyBells) of(home alerts.StationID, id alerts.PersonID, texts bool) (text, bell bool) {
+// of reports whether some station can text a person, and whether he has any bell.
+func (c *countyBells) of(home alerts.StationID, id alerts.PersonID) (text, bell bool) {
 	t, own := c.t, c.all[home]
-	if texts {
-		text = (c.postTexts || own.texts) && t.people.Number(id) != "" || c.all[t.self.Station].texts && t.notifier.Lists(id)
-	}
+	text = (c.postTexts || own.texts) && t.people.Number(id) != "" || c.all[t.self.Station].texts && t.notifier.Lists(id)
 	if bell = text; !bell && len(c.atPosts)+len(own.listening) > 0 {
 		mark := markOf(id)
 		bell = own.listening[mark] || slices.ContainsFunc(c.atPosts, func(marks map[uint32]bool) bool { return marks[mark] })

@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/asked"
 	"hivemesh/node/internal/people"
 )
 
@@ -22,15 +21,13 @@ type CandidatePool struct {
 	bells          countyBells
 	resting        func(alerts.PersonID) string
 	posts          []alerts.ListedStation // and centres
-
-	texts map[*alerts.Incident]bool // cache of textsFor
 }
 
 // NewCandidatePool returns the pool while these incidents are open.
 func (t *Tracker) NewCandidatePool(open []*alerts.Incident) *CandidatePool {
 	c := &CandidatePool{
 		t: t, at: t.Whereabouts(), alarmsOf: map[alerts.PersonID]int{}, connected: map[alerts.PersonID]bool{},
-		off: t.people.Directory().OffDuty(t.peer.Now()), resting: t.people.Resting(t.peer.Now()), texts: map[*alerts.Incident]bool{},
+		off: t.people.Directory().OffDuty(t.peer.Now()), resting: t.people.Resting(t.peer.Now()),
 	}
 	c.posts = slices.DeleteFunc(t.county.Listed(), func(s alerts.ListedStation) bool { return !s.Kind.Trusted() })
 	c.bells = t.bellsNow(c.at.alive)
@@ -214,7 +211,7 @@ func (c *CandidatePool) reached(i *alerts.Incident) map[alerts.PersonID]bool {
 
 func (c *CandidatePool) candidate(i *alerts.Incident, home alerts.StationID, who alerts.Listener, reached map[alerts.PersonID]bool) alerts.Candidate {
 	id := who.Person
-	text, bell := c.bells.of(home, id, c.textsFor(i))
+	text, bell := c.bells.of(home, id)
 	rests, held := bell && c.resting(id) != "", c.alarmsOf[id]
 	if len(i.Waves) > 0 && i.KeepsBusy(id) {
 		held--
@@ -223,16 +220,6 @@ func (c *CandidatePool) candidate(i *alerts.Incident, home alerts.StationID, who
 		Listener: who, Busy: held > 0, Reached: reached[id], Online: c.connected[id], Off: c.off[id], Text: text, Bell: bell && !rests,
 		Resting: rests, Seen: c.t.clock.At(c.at.seen[id].At),
 	}
-}
-
-// textsFor reports whether somebody who is assigned to an incident gets a text.
-func (c *CandidatePool) textsFor(i *alerts.Incident) bool {
-	texts, known := c.texts[i]
-	if !known {
-		texts = !asked.Small(c.t.county.Rules(), i)
-		c.texts[i] = texts
-	}
-	return texts
 }
 
 // Candidates returns all who could be assigned to an incident or called by name, with what speaks against each.
