@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Category, Mediator } from '../lib/api/api';
-  import { routingQuestions, villageReads } from '../lib/county/categories';
+  import { bypassesVillage, routingQuestions, villageReads } from '../lib/county/categories';
   import type { Client } from '../lib/api/client';
   import { chosen, say } from '../words/words.svelte';
 
@@ -20,7 +20,7 @@
   let skipped = $state<string[]>([]);
 
   const asks = $derived.by(() => {
-    const fixed = [...(category?.asks?.filter((q) => q.post?.length) ?? []), ...(routing ? routingQuestions(category) : [])];
+    const fixed = [...(category?.asks?.filter((q) => q.post?.length && (answers[q.id] || !bypassesVillage(category, answers))) ?? []), ...(routing ? routingQuestions(category) : [])];
     const all = fixed.map((q) => ({ q, options: (q.choices ?? []).map((c) => ({ id: c.id, name: c.name[chosen.language] })) }));
     return whom && mediators.length && villageReads(category, answers) ? [...all, { q: whom, options: mediators }] : all;
   });

@@ -24,6 +24,7 @@ export function turnWords({ now, before }: Asked, nameOf?: NameOf): string {
 /** Who in the village is asked now; empty: nobody. */
 export function askedWords(i: Shown, now: number, nameOf?: NameOf): string {
   const last = askedSoFar(i, now).pop();
+  if (last?.now.roles.some((r) => i.mine?.passed_over?.includes(r))) return say('village.others');
   return last ? turnWords(last, nameOf) : '';
 }
 

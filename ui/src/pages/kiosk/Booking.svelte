@@ -78,7 +78,7 @@
       <p><strong>{plainWords(category, id)}</strong> · {summary.join(' · ')}</p>
       {#if appointment}<p>{when.words || say('book.anytime')}</p>{/if}
       <StreetChoice {category} streets={visit.streets} room={desk.page === 'kiosk' ? 0 : streetsOnPhone} bind:words={where.said} />
-      <label>{say(appointment ? 'book.note' : 'book.note.hazard')} <small class="quiet">{say('book.seen')}</small><textarea bind:value={booked.note} rows="2" maxlength="500"></textarea></label>
+      <label>{say(appointment ? 'book.note' : 'book.note.hazard')} <small class="quiet">{say(category?.village ? 'seen.village' : 'book.seen')}</small><textarea bind:value={booked.note} rows="2" maxlength="500"></textarea></label>
       {@render village?.()}
       <button type="submit" class="act">{say(appointment ? 'book.send' : 'kiosk.confirm.send')}</button>
     </form>

@@ -3,6 +3,7 @@
   import Answering from '../../bulletin/Answering.svelte';
   import { answersProposal } from '../../bulletin/who';
   import type { Shown } from '../../lib/api/api';
+  import { isOfDepartment } from '../../lib/county/delivery';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import { isCommitted } from '../../lib/incident/participation';
@@ -95,7 +96,8 @@
         {#if !task.over && inVillage}<VillageSteps {task} />
         {:else if !task.over && task.answers}<OwnSteps {task} />
         {:else if !isClosed(i)}
-          {#if task.works}<Settling {task} />{/if}
+          {#if task.works}<Settling {task} />
+          {:else if task.onlyReported && !isOfDepartment(desk.session.person)}<p role="status">{say(i.coming ? 'kiosk.taken' : 'phone.report.waits')}</p>{/if}
           {#if task.part.step === 'on_scene' && !task.paperwork}<SupportButton {desk} incident={i} />{/if}
         {/if}
       </StepBar>

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { villageReads } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { isClosed } from '../../lib/incident/closed';
@@ -15,6 +16,7 @@
   const i = $derived(desk.county.incidents.get(id));
   const held = $derived(heldFor(desk, incidentOf(sent.id)));
   const left = $derived((clock.now, held ? Math.max(1, Math.ceil((held.until - Date.now()) / 1000)) : 0));
+  const inVillage = $derived(!('kind' in sent.body) && villageReads(desk.county.category(sent.body.category), sent.body.answers ?? {}));
   const last = $derived(sentTo(desk, id, ['accepted', 'feedback']).filter((s) => s.state !== 'refused').pop());
 </script>
 
@@ -24,7 +26,7 @@
 {:else if i && isClosed(i)}<p role="status"><strong>{say('phone.report.closed')}</strong></p>
 {:else if last?.body.kind === 'feedback'}<Closing {desk} unsent={isUnsent(last)} />
 {:else if last}<p role="status"><strong>{say('phone.report.yours')}</strong></p>
-{:else if i?.progress}<p role="status"><strong>{say(i.progress.village ? 'receipt.village' : 'kiosk.coming.office')}</strong></p>{/if}
+{:else if i}<p role="status"><strong>{say(inVillage ? 'receipt.village' : 'kiosk.coming.office')}</strong></p>{/if}
 
 <style>
   button {

@@ -68,7 +68,8 @@
     <p><SentMark item={sent} /></p>
     {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
     {#if after}<p><SentMark item={after} /></p>{/if}
-    {#if category?.village && !category.alarm && sent.state !== 'refused'}<OwnReport {desk} {sent} />{:else}<p>{say('phone.report.110')}</p>{/if}
+    {#if category?.village && !category.alarm && sent.state !== 'refused'}<OwnReport {desk} {sent} />{/if}
+    <p>{say('phone.report.110')}</p>
     {#if raised?.chase?.witnessed}<WayRow {desk} incident={raised} reporter />{/if}
     {#if raised && asksLastSeen(raised) && !raised.last_seen}
       {#if asking}<LastSeenForm {desk} incident={raised} close={() => (asking = false)} />
@@ -80,9 +81,9 @@
   <Dialog title={plainWords(category, id)} {close}>
     <form onsubmit={submit}>
       <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
-      <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(category, answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
+      <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(category, own?.answers ?? answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
       <FirstAnswers {category} {answers} client={desk.client} />
-      <label>{say('kiosk.where.words')} <span class="quiet">{say(placeHint(category, answers))}</span><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+      <label>{say('kiosk.where.words')} <span class="quiet">{say(placeHint(category, own?.answers ?? answers))}</span><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
       <div class="pair">
         <PhotoInput bind:photo />
         {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}

@@ -14,7 +14,7 @@ import { leads, leadsSearch } from '../../team/lead';
 import { Searcher } from '../../team/searcher.svelte';
 import { TeamMap } from '../../team/teammap.svelte';
 import { departments } from '../../words/roles.svelte';
-import { isPaperwork } from './small';
+import { isPaperwork, isSmall } from './small';
 
 /** What can lie over an incident's screen. */
 export type Sheet =
@@ -82,12 +82,14 @@ export class Task {
       sentTo(desk, i.id, [kind]).some((s) => s.state !== 'refused') || Boolean(i.timeline?.some((l) => l.kind === kind && l.by === me));
     return this.names && Boolean(i.timeline) && !this.works && !isClosed(i) && (this.over || this.step === 'released') && did('on_scene') && !did('feedback');
   });
+  /** A small matter that he reported and that is for others to settle. */
+  readonly onlyReported = $derived(Boolean(this.incident.mine?.raised) && isSmall(this.incident, this.category) && !this.incident.offered && !isCommitted(this.part));
   /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer, unless he is sent. */
   readonly answers = $derived.by(() => {
     const i = this.incident;
     if (this.redo && this.redo !== 'yours' && !this.part.assigned) return false; // the desk says who does it again
     const open = !openReferrals(i).length || Boolean(i.alarm?.open) || Boolean(i.offered);
-    return (Boolean(this.part.order) || (!this.referred && open)) && (i.may?.includes('accepted') ?? true);
+    return (Boolean(this.part.order) || (!this.referred && open && !this.onlyReported)) && (i.may?.includes('accepted') ?? true);
   });
   /** Who has it in hand may ask a department, as the station says. */
   readonly refers = $derived(!this.incident.timeline && isCommitted(this.part) && Boolean(this.incident.may?.includes('referred')) && departments().length > 0);

@@ -100,6 +100,7 @@ export const daily = {
   'village.trusted': 'the mediator whom the reporter chose',
   'village.asked': 'asked of: {who}',
   'village.passed': 'not taken yet by: {before}; now asked of: {who}',
+  'village.others': 'asked of those responsible there',
   'village.yours': 'You are asked',
   'village.new': 'You are asked to see to this in your village: {what}',
   'village.handed': 'Handed to the township; it goes there as soon as the police post has it',

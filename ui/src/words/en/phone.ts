@@ -50,6 +50,7 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.report.done': 'Already done',
   'phone.report.yours': 'Noted; it is your task now',
   'phone.report.closed': 'Noted and closed',
+  'phone.report.waits': 'You reported this; somebody else will see to it',
   'phone.report.sent': 'Reported: {what}',
   'phone.report.110': 'In an emergency call 110 as well.',
   'phone.next.accepted': 'I am going',

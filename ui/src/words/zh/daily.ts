@@ -100,6 +100,7 @@ export const daily = {
   'village.trusted': '当事人选的调解员',
   'village.asked': '先请{who}',
   'village.passed': '{before}暂未接，已转{who}',
+  'village.others': '先请了管那片的人',
   'village.yours': '请您来办',
   'village.new': '村里有事请您来办：{what}',
   'village.handed': '已交乡镇，派出所站点收到后转过去',

@@ -49,6 +49,7 @@ export const zhPhone = {
   'phone.report.done': '已经办完了',
   'phone.report.yours': '记下了，这件事您来办',
   'phone.report.closed': '记下了，已办结',
+  'phone.report.waits': '您报的这件事，等安排人来办',
   'phone.report.sent': '已上报“{what}”',
   'phone.report.110': '紧急情况请同时拨打 110。',
   'phone.next.accepted': '我去',
