@@ -139,7 +139,7 @@ export class OwnCounty {
     // A person added at one station is known at the others a moment later.
     for (const deadline = Date.now() + patience; ; await wait(500)) {
       try {
-        return await this.#post(this.#api(station, `/v1/people/${person}/invitation`), {}, await (posts.includes(station) ? this.#admin() : this.#adminIn(station)));
+        return await this.#post(this.#api(station, `/v1/people/${person}/invitation`), {}, await ([this.stations[0], ...posts].includes(station) ? this.#admin() : this.#adminIn(station)));
       } catch (e) {
         if (Date.now() > deadline || !/"(unknown_person|access_ended)"/.test(String(e))) throw e;
       }
