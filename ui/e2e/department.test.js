@@ -160,6 +160,7 @@ test('a court has a document delivered by its liaison and sees the receipt', { t
   assert.equal(await worker.getByRole('button', { name: '送达文书', exact: true }).count(), 0, "he has a department's page");
   await shot(worker, 'liaison');
   await untaken.click();
+  await worker.getByText(/村里人看不到/).waitFor();
   await worker.getByText(/开庭传票/).waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
   await court.getByText('村里正在办').waitFor();

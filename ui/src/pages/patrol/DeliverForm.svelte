@@ -7,7 +7,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { say } from '../../words/words.svelte';
-  import { delivery } from '../../lib/county/delivery';
+  import { delivery, destinations } from '../../lib/county/delivery';
 
   // A document that a court or another office has delivered: the village where the person lives gets it as work.
   const { desk, close }: { desk: Desk; close: () => void } = $props();
@@ -17,6 +17,7 @@
   const draft = new Draft('deliver', { who: '', grid: '', where: '', what: '', until: dayOf(plusDays(clock.now, usualDays)) });
   const v = draft.value;
   let sent = $state<Item>();
+  const places = $derived(destinations(desk.county.homes, desk.county.grids));
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
@@ -24,7 +25,7 @@
     const item = desk.raise({
       ...delivery,
       source: 'patrol',
-      place: { grid: v.grid, ...(v.where.trim() ? { words: v.where.trim() } : {}) },
+      place: { ...places.find((p) => p.key === v.grid)?.place, ...(v.where.trim() ? { words: v.where.trim() } : {}) },
       note: say('deliver.note', { who: v.who.trim(), what: v.what.trim(), until: v.until }),
       wished: { at: new Date(clock.now).toISOString(), until: end.toISOString() },
     });
@@ -45,7 +46,11 @@
         {say('deliver.grid')}
         <select bind:value={v.grid} required>
           <option value=""></option>
-          {#each desk.county.grids.grids as g (g.id)}<option value={g.id}>{g.name}</option>{/each}
+          {#each new Set(places.map((p) => p.township)) as township (township)}
+            <optgroup label={township}>
+              {#each places.filter((p) => p.township === township) as p (p.key)}<option value={p.key}>{p.name}</option>{/each}
+            </optgroup>
+          {/each}
         </select>
       </label>
       <label>{say('deliver.where')}<input bind:value={v.where} maxlength="200" autocomplete="off" /></label>

@@ -44,6 +44,7 @@
     const plain = standingOf(i, desk.county.category(i.category), who, taskOf(i), clock.now);
     const n = unread(i, who?.id ?? '') + unseen(i, who?.id, desk.county, seenIn(i, who?.id));
     if (!n) return plain;
+    if (plain.group === 'asked') return { ...plain, words: `${plain.words} · ${say('phone.unread', { n })}`, presses: true };
     return { group: isMine(i) && folding.includes(plain.group) ? 'today' : plain.group, words: say('phone.unread', { n }), presses: true };
   }
 

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { dayOf, hourOf } from '../../lib/time/times';
-  import { isOfDepartment } from '../../lib/county/delivery';
+  import { isLiaisonFor, isOfDepartment } from '../../lib/county/delivery';
   import { whereWords } from '../../lib/desk/where';
   import { isClosed } from '../../lib/incident/closed';
   import { clock, timeLeft } from '../../lib/time/clock.svelte';
@@ -47,6 +47,7 @@
       <p class:due={left < soon}>{say(left < 0 ? 'sheet.overdue' : 'sheet.due', { time: spanWords(new Date(due).toISOString(), undefined, clock.now), left: lengthWords(Math.abs(left)) })}</p>
     {/if}
     {#if appointment}<p><strong>{say('book.appointed', { time: spanWords(appointment.at, appointment.until, clock.now) })}</strong> <Written text={appointment.words} /></p>{/if}
+    {#if isLiaisonFor(i, desk.session.person)}<p class="quiet">{say('deliver.private')}</p>{/if}
     <TimerLink {task} />
   </div>
   {#each callers as [number, name] (number)}

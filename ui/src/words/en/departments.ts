@@ -50,6 +50,7 @@ export const departments = {
   'deliver.until': 'Latest day',
   'deliver.note': 'Deliver to: {who}\nDocument: {what}\nBy: {until}',
   'deliver.seen': 'Only the workers of the village, police and dispatchers see the name and the document',
+  'deliver.private': 'The court, the police post and the township read your answer. The village does not, and its box does not keep it.',
   'deliver.send': 'Ask the village',
   'deliver.sent': 'The village has it; the receipt will appear here',
   'deliver.receipt': 'Photo of the receipt',

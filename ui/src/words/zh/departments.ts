@@ -50,6 +50,7 @@ export const departments = {
   'deliver.until': '最晚哪天送到',
   'deliver.note': '送达：{who}\n文书：{what}\n期限：{until}前',
   'deliver.seen': '姓名和文书只有村里办事的人、民警和调度能看到',
+  'deliver.private': '您的答复给法院、派出所和乡镇看。村里人看不到，村里的站点也不留。',
   'deliver.send': '请村里送达',
   'deliver.sent': '已交给村里，送到后这里会有回执',
   'deliver.receipt': '回执照片',
