@@ -56,7 +56,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await kiosk.getByLabel(/怎么找到您/).fill('村北第二排，门口有枣树');
     await shot(kiosk, 'kiosk-booking-check');
     await kiosk.getByRole('button', { name: '确认预约' }).click();
-    await kiosk.getByText('工作人员会安排时间').waitFor();
+    await kiosk.getByText('已告诉村里').waitFor();
     const number = digits(await kiosk.locator('.number strong').textContent());
     assert.match(number, /^\d{8}$/);
     const pin = await kiosk.locator('.pin strong').textContent();

@@ -27,10 +27,10 @@ func (m *mixed) StationsBelowFormat(format uint64) []alerts.StationID {
 
 // withRound opens a post whose rules have a daily round, and whose township has more villages without a box or a border. look
 // lets it check once, and returns how many events it made.
-func withRound(t *testing.T, round alerts.Round, villages int) (m *mixed, look func() int) {
+func withRound(t *testing.T, round alerts.Round, villages int, more ...alerts.ListedStation) (m *mixed, look func() int) {
 	m = &mixed{station: &station{Cluster: roomtest.New(t, roomtest.Post), t: t, leader: roomtest.Post}}
 	round.ID, round.Category, round.Words, round.Every = "daily", "visit", "看望老人", 1
-	rules, listed := *m.Rules, m.File.Listed()
+	rules, listed := *m.Rules, append(m.File.Listed(), more...)
 	rules.Rounds = []alerts.Round{round}
 	for k := range villages {
 		at := &alerts.Point{Lon: 117 + float64(k%20)/50, Lat: 39 + float64(k/20)/50}
@@ -88,6 +88,22 @@ func TestAnAuxiliaryOfficersVisitClosesOnceEveryStationIsUpgraded(t *testing.T) 
 			time.Sleep(interval)
 			if head, _ := s.View.Header(id); head.Status.Closed() == older {
 				t.Errorf("beside an older station (%v) it is %s", older, head.Status)
+			}
+		}
+	})
+}
+
+func TestARoundThatNamesNobodyIsAskedOfTheWholeVillage(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		hamlet := alerts.ListedStation{ID: "hamlet", Name: "后街", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.502, Lat: 39.32}}
+		s, look := withRound(t, alerts.Round{Grid: "xinzhuang"}, 0, hamlet)
+		look()
+		look()
+		i := s.View.Open()[0]
+		for home, want := range map[alerts.StationID]bool{"xinzhuang": true, "hamlet": true, "zhangyong": false} {
+			worker := alerts.Subject{Person: "worker", Roles: []alerts.Role{alerts.GridWorker}, Home: home}
+			if s.Rules.TurnAsks(s.Rules.VillageTurns(i)[0], worker, i) != want {
+				t.Errorf("the worker of %s is asked: %v", home, !want)
 			}
 		}
 	})
