@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
+import { press as decide } from './desk.js';
 import { beginReport, matter } from './firstpage.js';
 import { choose } from './front.js';
 import { shot } from './shots.js';
 import { touches } from './touches.js';
-import { Township } from './township.js';
+import { post, Township } from './township.js';
 
+const long = { timeout: 300_000 };
 const town = new Township();
 /** The workers of 东村's two grids, 西村's worker, and the post's desk. */
 let zhou, ma, wu, desk;
@@ -35,7 +37,7 @@ after(async () => {
   assert.deepEqual(town.failures, []);
 });
 
-test('Monday: she settles a quarrel on her round, and hands up one that came to blows', async () => {
+test('Monday: she settles a quarrel on her round, and hands up one that came to blows', long, async () => {
   await touches(wu, 'Note a quarrel that she has settled', async () => {
     await beginReport(wu, '记一件事', '吵架');
     await press(wu, '没有');
@@ -62,7 +64,7 @@ test('Monday: she settles a quarrel on her round, and hands up one that came to 
   await back(wu);
 });
 
-test('Tuesday: the old man’s bank card goes to his grid worker', async () => {
+test('Tuesday: the old man’s bank card goes to his grid worker', long, async () => {
   const old = await town.resident('xicun');
   await choose(old, 'service');
   await press(old, '其他', '上门办', '哪天都可以');
@@ -81,7 +83,7 @@ test('Tuesday: the old man’s bank card goes to his grid worker', async () => {
   await look(old, 'card-done');
 });
 
-test('Wednesday: a lamp in the second grid is asked of its own worker, and the resident is not satisfied', async () => {
+test('Wednesday: a lamp in the second grid is asked of its own worker, and the resident is not satisfied', long, async () => {
   const ren = await town.resident('dongcun');
   await choose(ren, 'public_facility');
   await ren.getByLabel(/^情况/).fill('路灯三天不亮');
@@ -96,5 +98,77 @@ test('Wednesday: a lamp in the second grid is asked of its own worker, and the r
   await press(ma, /^已修复/);
   await press(ren, '不满意');
   await ren.getByText(/重办/).waitFor();
-  await shot(desk, 'unsatisfied');
+  await back(ma);
+
+  await press(desk, '等核查 3', '一起核查', '全选', '核查通过 2 件');
+  await desk.getByText(/2 件核查通过/).waitFor();
+  await press(desk.getByRole('dialog').getByRole('listitem').filter({ hasText: '不满意' }), '打开');
+  await decide(desk, '重办');
+  await desk.getByRole('dialog').getByRole('textbox').fill('灯还不亮');
+  await press(desk.getByRole('dialog'), /^确/);
+  await matter(ma, /要重办/).waitFor();
+});
+
+test('Thursday: the post’s auxiliary officer spends his half day in the village without a box', long, async () => {
+  const [{ clerk }, chen] = [town, await town.phone('陈亮')];
+  await press(clerk, '规则', '定期任务', '新增定期任务');
+  await clerk.getByLabel('任务类别', { exact: true }).selectOption({ label: '入村走访' });
+  await clerk.getByLabel('地点', { exact: true }).selectOption({ label: '西村' });
+  await clerk.getByLabel('每隔几天', { exact: true }).fill('1'); // so that it is due whenever this runs
+  await clerk.getByLabel(/几点/).fill('00:00');
+  await clerk.getByLabel('任务内容', { exact: true }).fill('驻村半天');
+  await clerk.getByLabel('辅警', { exact: true }).check();
+  await clerk.getByText('西村：陈亮').waitFor();
+  await press(clerk, '核对并保存', '保存并生效');
+
+  await touches(chen, 'Finish a visit', async () => {
+    await matter(chen, /驻村半天.*西村/).first().click();
+    await press(chen, '办好了');
+    await chen.getByLabel(/必填/).fill('三户老人都好');
+    await press(chen, /^已走访/);
+    await chen.getByRole('main').getByText('已经办好了').waitFor();
+  });
+});
+
+test('Friday: the court’s liaison is asked first, and the village does not read his answer', long, async () => {
+  const [court, zheng] = [await town.phone('方正'), await town.phone('郑联')];
+  await press(court, '送达文书');
+  await court.getByLabel('送给谁（姓名）').fill('任秀英');
+  await court.getByLabel('哪个村').selectOption({ label: '西村' });
+  await court.getByLabel('详细地址').fill('3号');
+  await court.getByLabel('什么文书').fill('开庭传票');
+  await press(court, '请村里送达', '关闭');
+
+  await asked(zheng, /西村 3号/).click();
+  await matter(wu, /先请执行联络员/).click();
+  await press(zheng, '我来办', '办好了');
+  await zheng.getByLabel(/做了什么/).fill('搬到县城儿子家了');
+  await press(zheng, /^查无此人.*已搬走/);
+  await matter(court, /西村 3号.*已办完/).click();
+  await court.getByText('搬到县城儿子家了').first().waitFor();
+  await look(court, 'answer');
+  await wu.getByText('已经办好了').waitFor();
+  assert.doesNotMatch(await wu.content(), /县城儿子家|已搬走/);
+  await back(wu);
+});
+
+test('The month: her ledger, and the township’s report', long, async () => {
+  await touches(wu, 'Open her ledger', async () => {
+    await press(wu, /吴桂兰/, '工作台账');
+    await wu.getByRole('row', { name: /矛盾纠纷 西村 调解成功/ }).waitFor();
+  });
+  await wu.getByRole('row', { name: /民生服务 西村 已办理/ }).waitFor();
+  await look(wu, 'ledger');
+
+  const han = await town.desk('韩梅');
+  await han.goto(town.county.at(post, '/history'));
+  const figure = (name) => han.getByRole('listitem').filter({ hasText: name });
+  await figure('群众满意').getByText('50%').first().waitFor();
+  await figure('无诉讼村街').getByRole('button', { name: '有记录的村街 2 个' }).waitFor();
+  await figure('建设率').getByText('100%').waitFor();
+  await look(han, 'month');
+  await touches(han, 'Save the monthly report', async () => {
+    const [file] = await Promise.all([han.waitForEvent('download'), press(han, '下载月报表')]);
+    assert.match(file.suggestedFilename(), /^联合镇 \d{4}-\d\d 月报\.xlsx$/);
+  });
 });

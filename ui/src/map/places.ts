@@ -1,6 +1,6 @@
 import type { Grids, Place, Point, StationInfo } from '../lib/api/api';
 import { distance, nearest, pointOf } from '../lib/geo/geo';
-import { gridAt } from '../lib/geo/gridat';
+import { gridAt, withVillage } from '../lib/geo/gridat';
 import { initials } from '../lib/county/initials';
 import { unmapped } from '../lib/geo/unmapped';
 import { fromWords } from '../words/phrases';
@@ -28,7 +28,7 @@ const maxMatches = 6;
 
 export function namedPlaces(grids: Grids, stations: StationInfo[], planned: StationInfo[] = []): Named[] {
   return [
-    ...grids.grids.map((g) => ({ name: g.name, place: g.place, village: g })),
+    ...grids.grids.map((g) => ({ name: withVillage(g), place: g.place, village: g })),
     ...(grids.landmarks ?? []).map(({ name, place }) => ({ name, place })),
     ...stations.flatMap(({ name, place }) => (place ? [{ name, place }] : [])),
     ...unmapped(planned, grids),

@@ -26,5 +26,5 @@ export function gridAt(p: Point, { grids, outlines }: Grids): Grid | undefined {
   return grids.find((g) => g.id === outline?.id) ?? within(1, grids.filter((g) => !drawn.some((o) => o.id === g.id))) ?? within(landsAround, grids);
 }
 
-/** A grid's name that begins with its village: every village has a 第一网格. */
-export const withVillage = ({ name, village = '' }: Pick<Grid, 'name' | 'village'>): string => (name.startsWith(village.replace(/(..)村$/, '$1')) ? name : village + name);
+/** A grid's name that begins with its village: every village has a 第一网格. People leave out a village's last character. */
+export const withVillage = ({ name, village = '' }: Pick<Grid, 'name' | 'village'>): string => (name.startsWith(village.slice(0, Math.max(2, village.length - 1))) ? name : village + name);

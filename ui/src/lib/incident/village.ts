@@ -36,5 +36,5 @@ export function isAskedOf(i: Shown, who: { id: string; roles: string[] } | undef
   const turn = askedSoFar(i, now).pop()?.now;
   const roles = who?.roles.filter((r) => !i.mine?.passed_over?.includes(r));
   const his = turn?.person ? turn.person === who?.id : turn?.roles.some((r) => roles?.includes(r) && (r !== 'informant' || !turn.street || i.mine?.street));
-  return isAskedToMediate(i, who) || Boolean(i.offered && !i.coming && !i.claimed && his);
+  return isAskedToMediate(i, who) || Boolean(i.offered && !i.coming && !i.assignee_closes && !i.claimed && his);
 }

@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { withVillage } from '../../lib/geo/gridat';
   import type { Client } from '../../lib/api/client';
   import { reasonOf } from '../../words/reason';
   import { say } from '../../words/words.svelte';
@@ -40,7 +41,7 @@
         <option value="" disabled></option>
         {#each townships as township (township)}
           <optgroup label={township}>
-            {#each grids.filter((g) => g.township === township) as g (g.id)}<option value={g.id}>{g.village && !g.name.includes(g.village) ? g.village : ''}{g.name}</option>{/each}
+            {#each grids.filter((g) => g.township === township) as g (g.id)}<option value={g.id}>{withVillage(g)}</option>{/each}
           </optgroup>
         {/each}
       </select>

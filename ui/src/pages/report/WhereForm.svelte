@@ -39,7 +39,7 @@
       <option value="">{say('report.village.none')}</option>
       {#each townships as township (township)}
         <optgroup label={township}>
-          {#each grids.filter((g) => g.township === township) as g (g.id)}<option value={g.id}>{g.name}</option>{/each}
+          {#each grids.filter((g) => g.township === township) as g (g.id)}<option value={g.id}>{desk.county.gridName(g.id)}</option>{/each}
         </optgroup>
       {/each}
     </select>
