@@ -259,6 +259,7 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   await referred('东头的灯不亮', repaired);
   await select(desk, /东头的灯不亮/);
   await desk.getByRole('list', { name: '部门办理' }).getByText('换了熔断器').waitFor();
+  await desk.mouse.move(700, 20); // under the pointer the queue keeps rows that have ended
   await desk.getByText('没有要您处理的事').waitFor(); // she still has it
   assert.equal(await desk.getByText('还没出发').count(), 0);
   await touches(worker, 'Close after the answer', async () => {

@@ -111,7 +111,9 @@
     }
     .box {
       max-width: none;
+      overflow: visible;
       border: 0;
+      box-shadow: none;
     }
     .head button {
       display: none;
