@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/villages"
 )
 
 // County is what rounds are planned from.
@@ -33,18 +34,21 @@ func (c County) Stops(r alerts.Round) (out []Stop) {
 		}
 		return out
 	}
-	villages, unmapped := c.villagesOf(r.Township)
-	for _, village := range villages {
-		areas := []*alerts.Area{village}
-		if grids := c.gridsOf(village.ID); r.PerGrid && len(grids) > 0 {
+	for _, v := range villages.New(c.Territory, c.Stations).All {
+		if v.Township != r.Township {
+			continue
+		}
+		if v.Area == nil {
+			out = append(out, Stop{string(v.Stations[0]), v.Name, alerts.Place{Point: v.Place, Words: v.Name}})
+			continue
+		}
+		areas := []*alerts.Area{v.Area}
+		if grids := c.gridsOf(v.Area.ID); r.PerGrid && len(grids) > 0 {
 			areas = grids
 		}
 		for _, a := range areas {
 			out = append(out, c.stopAt(a))
 		}
-	}
-	for _, s := range unmapped {
-		out = append(out, Stop{string(s.ID), s.Name, alerts.Place{Point: s.Place, Words: s.Name}})
 	}
 	return out
 }
@@ -63,40 +67,6 @@ func (c County) Townships() (names []string) {
 	}
 	slices.Sort(names)
 	return slices.Compact(names)
-}
-
-// villagesOf returns a township's villages: those of the territory, and those that only the list has.
-func (c County) villagesOf(township string) (villages []*alerts.Area, unmapped []alerts.ListedStation) {
-	t := c.Territory
-	for k := range t.Areas {
-		if a := &t.Areas[k]; c.townshipOf(a) == township && t.VillageAround(a) == a {
-			villages = append(villages, a)
-		}
-	}
-	for _, s := range c.Stations {
-		named := func(a *alerts.Area) bool { return a.Name == s.Name }
-		if s.Kind != alerts.Village || s.Township != township || slices.ContainsFunc(villages, named) {
-			continue
-		}
-		switch in := t.VillageAround(t.AreaOf(alerts.Place{Point: s.Place})); {
-		case in == nil:
-			unmapped = append(unmapped, s)
-		case c.townshipOf(in) == "" && !slices.Contains(villages, in):
-			villages = append(villages, in)
-		}
-	}
-	return villages, unmapped
-}
-
-// townshipOf returns the name of the township in which a village lies; empty: the territory does not say.
-func (c County) townshipOf(village *alerts.Area) string {
-	if village.Parent == "" {
-		return ""
-	}
-	if up := c.Territory.Area(village.Parent); up != nil && up.Kind == alerts.AreaTownship {
-		return up.Name
-	}
-	return ""
 }
 
 func (c County) gridsOf(village string) (out []*alerts.Area) {
@@ -138,4 +108,9 @@ func NameOf(t *alerts.Territory, a *alerts.Area) string {
 }
 
 // Homes returns the stations of a stop's village.
-func (c County) Homes(s Stop) []alerts.StationID { return c.Territory.HomesOf(s.Place, c.Stations) }
+func (c County) Homes(s Stop) []alerts.StationID {
+	if s.Place.Grid == "" { // only the list has it, and it may lie within another's border
+		return []alerts.StationID{alerts.StationID(s.ID)}
+	}
+	return c.Territory.HomesOf(s.Place, c.Stations)
+}

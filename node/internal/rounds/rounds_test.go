@@ -9,6 +9,7 @@ import (
 )
 
 // county has 东村 with two grids and its box in the first, 西村 without grids, two villages that only the list has, and another township.
+// 新村 lies on the grounds of a centre.
 func county() County {
 	at := func(east float64) *alerts.Point { return &alerts.Point{Lon: 116 + east, Lat: 39} }
 	t := alerts.Territory{Areas: []alerts.Area{
@@ -17,6 +18,7 @@ func county() County {
 		{ID: "e1", Name: "第一网格", Kind: alerts.AreaGrid, Parent: "east", Centre: at(0), Radius: 200},
 		{ID: "e2", Name: "东村第二网格", Kind: alerts.AreaGrid, Parent: "east", Centre: at(0.005), Radius: 200},
 		{ID: "west", Name: "西村", Kind: alerts.AreaVillage, Parent: "town", Centre: at(-0.05), Radius: 400},
+		{ID: "centre", Name: "综治中心", Kind: alerts.AreaGrid, Parent: "town", Centre: at(0.101), Radius: 400},
 		{ID: "other", Name: "河北乡", Kind: alerts.AreaTownship},
 		{ID: "far", Name: "远村", Kind: alerts.AreaGrid, Parent: "other", Centre: at(0.3), Radius: 400},
 	}}.Indexed()
@@ -28,6 +30,7 @@ func county() County {
 		return alerts.Person{ID: id, Roles: []alerts.Role{role}, Home: home, Grids: strings.Fields(area), Bounds: bounds}
 	}
 	return County{t, []alerts.ListedStation{
+		{ID: "centre", Name: "综治中心", Kind: alerts.TownshipOffice, Township: "联合镇", Place: at(0.101)},
 		{ID: "post", Kind: alerts.PolicePost, Township: "联合镇", Place: at(0.3)},
 		village("dong", "东村站", at(0)), village("xi", "西村", at(-0.05)), village("xin", "新村", at(0.1)), village("wu", "无址村", nil),
 	}, []alerts.Person{

@@ -1,5 +1,5 @@
-// Package villages lists a county's villages for its reports. A county names them twice, in its territory and in its list of
-// stations, and either may lack some. The package never decides who is told of an incident.
+// Package villages lists a county's villages for its reports and rounds. A county names them twice, in its territory and in its
+// list of stations, and either may lack some. The package never decides who is told of an incident.
 //
 // The rule not to break: history and the monthly report both use this list, so that a village's incidents stand in its row.
 package villages
@@ -19,7 +19,7 @@ type Village struct {
 	Grids          int
 	Stations       []alerts.StationID // with or without a box
 
-	within *Village // of one without an Area: the village in whose border it lies, if any
+	within *alerts.Area // of one without an Area: the village, or the grounds of a post, in which it lies
 }
 
 // List is the villages of a county: those of the territory in its order, then those that only a station stands for.
@@ -39,13 +39,15 @@ const namesakeMetres = 3_000
 func New(t *alerts.Territory, stations []alerts.ListedStation) *List {
 	l := &List{territory: t, byArea: map[*alerts.Area]*Village{}, byStation: map[alerts.StationID]*Village{}}
 	for k := range t.Areas {
-		if a := &t.Areas[k]; t.VillageAround(a) == a {
+		if a := &t.Areas[k]; t.VillageAround(a) == a && !isGrounds(a, stations) {
 			l.byArea[a] = &Village{Name: a.Name, Township: townshipOf(t, a), Area: a, Place: a.Centre}
 			l.All = append(l.All, l.byArea[a])
 		}
 	}
 	for _, g := range t.Grids() {
-		l.OfArea(g.ID).Grids++
+		if v := l.OfArea(g.ID); v != nil {
+			v.Grids++
+		}
 	}
 	var unnamed []alerts.ListedStation
 	for _, s := range stations {
@@ -59,14 +61,32 @@ func New(t *alerts.Territory, stations []alerts.ListedStation) *List {
 		}
 	}
 	for _, s := range unnamed {
-		v := l.At(s.Place)
+		around := l.around(s.Place)
+		v := l.byArea[around]
 		if v == nil || len(v.Stations) > 0 {
-			v = &Village{Name: s.Name, within: v}
+			v = &Village{Name: s.Name, within: around}
 			l.All = append(l.All, v)
 		}
 		l.join(v, s)
 	}
 	return l
+}
+
+// isGrounds reports whether an area merely stands for a post, centre or enterprise, as the grid that hive init draws around one.
+func isGrounds(a *alerts.Area, stations []alerts.ListedStation) (grounds bool) {
+	if a.Kind != alerts.AreaGrid {
+		return false
+	}
+	for _, s := range stations {
+		centred := s.Place != nil && a.Centre != nil && *s.Place == *a.Centre
+		if s.Name == a.Name || centred && string(s.ID) == a.ID { // the station may have been renamed
+			if s.Kind == alerts.Village {
+				return false
+			}
+			grounds = true
+		}
+	}
+	return grounds
 }
 
 func townshipOf(t *alerts.Territory, a *alerts.Area) string {
@@ -109,17 +129,21 @@ func (l *List) OfArea(id string) *Village {
 }
 
 // At returns the village in whose border a point lies, or nil.
-func (l *List) At(p *alerts.Point) *Village {
+func (l *List) At(p *alerts.Point) *Village { return l.byArea[l.around(p)] }
+
+func (l *List) around(p *alerts.Point) *alerts.Area {
 	if p == nil {
 		return nil
 	}
-	return l.byArea[l.territory.VillageAround(l.territory.AreaAt(*p))]
+	return l.territory.VillageAround(l.territory.AreaAt(*p))
 }
 
-// Complete gives an incident the village of its home station where the territory cannot tell better.
+// Complete gives an incident the village of its home station where the territory cannot tell better. Any other on the grounds
+// of a post keeps their name, and so has a row.
 func (l *List) Complete(at alerts.Locality, home alerts.StationID) alerts.Locality {
-	v, own := l.OfArea(at.Area), l.OfStation(home)
-	if own != nil && (v == nil && own.Township == at.Township || v != nil && v == own.within) {
+	around := l.territory.VillageAround(l.territory.Area(at.Area))
+	v, own := l.byArea[around], l.OfStation(home)
+	if own != nil && (around == nil && own.Township == at.Township || around != nil && around == own.within) {
 		v = own
 	}
 	if v != nil {

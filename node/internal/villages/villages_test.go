@@ -27,3 +27,23 @@ func TestAnIncidentCountsForItsVillageWithOrWithoutABorder(t *testing.T) {
 		}
 	}
 }
+
+// The grid that hive init gives a post counted as a village that is not set up.
+func TestTheGroundsOfAPostAreNoVillage(t *testing.T) {
+	at := &alerts.Point{Lon: 116, Lat: 39}
+	territory := alerts.Territory{Areas: []alerts.Area{{ID: "post", Name: "联合派出所", Kind: alerts.AreaGrid, Centre: at, Radius: 900}}}.Indexed()
+	for _, name := range []string{"联合派出所", "改了名的派出所"} {
+		l := New(territory, []alerts.ListedStation{
+			{ID: "post", Name: name, Kind: alerts.PolicePost, Place: at},
+			{ID: "near", Name: "近村", Kind: alerts.Village, Place: at}, {ID: "far", Name: "远村", Kind: alerts.Village},
+		})
+		if len(l.All) != 2 || l.All[0].Name != "近村" {
+			t.Errorf("%s: %d villages, the first is %s", name, len(l.All), l.All[0].Name)
+		}
+		for home, want := range map[alerts.StationID]string{"post": "联合派出所", "far": "联合派出所", "near": "近村"} {
+			if got := l.Complete(alerts.Locality{Area: "post", Village: "联合派出所"}, home); got.Village != want {
+				t.Errorf("%s: a report of %s counts for %q", name, home, got.Village)
+			}
+		}
+	}
+}
