@@ -37,6 +37,15 @@ func TestWhoeverIsSentClosesASmallMatter(t *testing.T) {
 	}
 }
 
+// A round that was finished without 我去 counted as answered when the desk checked it.
+func TestAnOutcomeIsAnAnswer(t *testing.T) {
+	s := newVillageStory(t)
+	s.tell(Accepted, "village", "grid", &Feedback{Words: "说和了", Done: "agreed"})
+	if s.now().Milestones().Answered.IsZero() {
+		t.Error("nobody has answered")
+	}
+}
+
 func TestWhatAnAssigneeLeavesToTheDesk(t *testing.T) {
 	then := func(by PersonID, b Body) func(*story) {
 		return func(s *story) {

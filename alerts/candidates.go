@@ -146,5 +146,9 @@ func (r *Rules) RankCandidates(i *Incident, from []Candidate, on Roads) (best []
 		}
 		slices.SortFunc(first, compareChoices)
 	}
+	if len(i.Waves) == 0 && r.villageKnows(i) { // a small matter is not urgent: of those who are free, the grid's own come first
+		own := func(c Choice) bool { return c.Hindrance == "" && c.Has(GridWorker) && c.Owns(i.Raised.Place) }
+		slices.SortStableFunc(best, func(a, b Choice) int { return trueFirst(own(a), own(b)) })
+	}
 	return best, lacks
 }

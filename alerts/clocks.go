@@ -64,6 +64,10 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 		}
 		out = append(out, c)
 	}
+	if w := i.Wish; w != nil && w.Until != nil && limits.Close > 0 && r.courtRequest(i) { // the court has set the deadline
+		limits.Close = max(limits.Close, w.Until.Sub(t.opened))
+		limits.Feedback = max(limits.Feedback, limits.Close)
+	}
 	add(ClockAnswer, limits.Answer, t.opened, first(t.answered, t.resolved))
 	add(ClockDispatch, limits.Dispatch, t.opened, first(t.dispatched, t.resolved))
 	add(ClockArrive, limits.Arrive, t.dispatched, first(t.arrived, t.resolved))

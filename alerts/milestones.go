@@ -83,7 +83,8 @@ func (m *Milestones) came(l *Line, firstRound bool) {
 			*at = l.At
 		}
 	}
-	if m.Answered.IsZero() && l.answers() {
+	worked := l.Event.Kind == KindFeedback || l.Event.Kind == KindStepped || l.Event.Kind == KindReplied // also without accepting first
+	if m.Answered.IsZero() && (l.answers() || worked) {
 		reach(&m.Answered)
 	}
 	switch l.Event.Kind {

@@ -26,6 +26,7 @@ type ObservedIncident struct {
 	} `json:"place"`
 	Timeline []struct {
 		Kind    string         `json:"kind"`
+		Station string         `json:"station"`
 		By      string         `json:"by"`
 		At      time.Time      `json:"at"`
 		Verdict string         `json:"verdict"`
@@ -83,7 +84,7 @@ func (t *Observed) Count() *Count {
 		out.Category[m.Category]++
 		out.Ends[m.Status]++
 		out.Grid[m.Place.Grid]++
-		out.Station[m.Station]++
+		out.Station[m.Timeline[0].Station]++ // m.Station is its village
 		out.Rounds += m.Round
 		out.Supervised += m.supervised()
 		closed := false

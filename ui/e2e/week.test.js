@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
-import { press as decide } from './desk.js';
+import { detail, press as decide } from './desk.js';
 import { beginReport, matter } from './firstpage.js';
 import { choose } from './front.js';
 import { shot } from './shots.js';
@@ -107,6 +107,15 @@ test('Wednesday: a lamp in the second grid is asked of its own worker, and the r
   await desk.getByRole('dialog').getByRole('textbox').fill('灯还不亮');
   await press(desk.getByRole('dialog'), /^确/);
   await matter(ma, /要重办/).waitFor();
+  await press(desk, /^派网格员 马兰/);
+  await ma.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
+  await press(ma, '办好了');
+  await ma.getByRole('dialog').getByRole('textbox').fill('换了线');
+  await press(ma, /^已修复/);
+  await button(ma, /^撤回/).first().waitFor();
+  await ma.reload(); // while the phone still holds the outcome
+  await detail(desk).getByText(/换了线/).first().waitFor();
+  await shot(ma, 'redone');
 });
 
 test('Thursday: the post’s auxiliary officer spends his half day in the village without a box', long, async () => {
@@ -140,6 +149,7 @@ test('Friday: the court’s liaison is asked first, and the village does not rea
   await press(court, '请村里送达', '关闭');
 
   await asked(zheng, /西村 3号/).click();
+  await zheng.getByText(/还剩 [67] 天/).waitFor(); // by the court's date, not the category's three days
   await matter(wu, /先请执行联络员/).click();
   await press(zheng, '我来办', '办好了');
   await zheng.getByLabel(/做了什么/).fill('搬到县城儿子家了');

@@ -29,7 +29,7 @@ func (s *Scheduler) checkLifecycles() {
 	}
 	if now.Sub(s.lifecyclesChecked) < lifecycleInterval {
 		s.followUpAtOnce(now, countyTime)
-		if s.roundsBusy {
+		if s.roundsDone != s.county.Rules() {
 			s.raiseDueRounds(now, countyTime)
 		}
 		return

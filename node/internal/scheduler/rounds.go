@@ -39,7 +39,10 @@ func (s *Scheduler) raiseDueRounds(now, countyTime time.Time) {
 	for _, round := range due {
 		s.checkRound(p, round)
 	}
-	s.roundsBusy = p.busy > 0
+	s.roundsDone = nil
+	if p.busy == 0 {
+		s.roundsDone = p.rules
+	}
 }
 
 func (s *Scheduler) checkRound(p *roundsPass, round alerts.DueRound) {

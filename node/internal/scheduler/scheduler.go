@@ -94,7 +94,9 @@ type Scheduler struct {
 	lifecyclesChecked time.Time // when deadlines were last checked
 	settledChecked    time.Time // when it was last checked what villages have settled
 	checkInsSwept     time.Time // when the starts of check-in timers that have ended were last dropped
-	roundsBusy        bool      // the last look at the rounds found work, so the next does not wait a minute
+
+	// roundsDone are the rules under which the last look at the rounds found no work. Under others the next does not wait a minute.
+	roundsDone *alerts.Rules
 
 	stop, done chan struct{}
 }

@@ -40,6 +40,11 @@ describe('a typed place', () => {
     expect(certain('韩村村', places, grids)).toBeUndefined();
   });
 
+  it('is not put into the grid beside it if it is a village without a border', () => {
+    const places = namedPlaces(grids, [], [{ name: '鑫苑社区', township: '韩村镇', place: offset(xintun, 700, 0) }] as StationInfo[]);
+    expect(matches('鑫苑', places, grids).map((n) => positionOf(n, grids).grid)).toEqual([undefined]);
+  });
+
   it.each([
     ['韩村集市', '韩村集市'],
     ['在韩村 集市东边第二家', '韩村集市'],

@@ -30,7 +30,7 @@ export function namedPlaces(grids: Grids, stations: StationInfo[], planned: Stat
   return [
     ...grids.grids.map((g) => ({ name: withVillage(g), place: g.place, village: g })),
     ...(grids.landmarks ?? []).map(({ name, place }) => ({ name, place })),
-    ...stations.flatMap(({ name, place }) => (place ? [{ name, place }] : [])),
+    ...stations.flatMap(({ name, place, kind, township }) => (place ? [{ name, place, ...(kind === 'village' && !gridAt(place, grids, 0) ? { township } : {}) }] : [])),
     ...unmapped(planned, grids),
   ];
 }
@@ -91,7 +91,7 @@ export function completed(typed: string, n: Named): string {
 export function positionOf(at: Named | Point, grids: Grids): Place {
   const named = 'name' in at ? at : undefined;
   const point = 'name' in at ? at.place : at;
-  const grid = named?.village ?? gridAt(point, grids);
+  const grid = named?.village ?? gridAt(point, grids, named?.township === undefined ? undefined : 0); // a listed village is on nobody's lands
   return { lon: point.lon, lat: point.lat, ...(grid ? { grid: grid.id } : {}), ...(named ? { radius: named.village?.radius ?? besideLandmark } : {}) };
 }
 

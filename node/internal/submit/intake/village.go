@@ -46,7 +46,7 @@ func (in Intake) villageOf(b alerts.Raised, from api.StationInfo) (found alerts.
 	found.Liaison = in.hasLiaison(c, b.Place, found.Homes)
 	if street := territory.StreetOf(b.Place); street != nil {
 		grid = territory.Area(street.Parent)
-	} else if unplaced {
+	} else if unplaced || len(found.Homes) > 0 && standsAt(in.stationInfo(found.Homes[0]), b.Place) {
 		grid = village
 	}
 	found.Name = grid.Name

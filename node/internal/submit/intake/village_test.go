@@ -72,6 +72,7 @@ func TestWhoseVillageAReportIs(t *testing.T) {
 		"her own, at the neighbours' box":    {atBox, alerts.Place{Point: westEnd}, false, "; ; &{西村 [xi] []}"},
 		"in the second grid":                 {desk, alerts.Place{Point: secondGrid}, false, "xintun; ; &{二网格 [xintun] [ma]}"},
 		"in a street of the second grid":     {kiosk, alerts.Place{Words: "东街"}, false, "; 东街; &{二网格 [xintun] [ma]}"},
+		"a call that names the village":      {desk, alerts.Place{Point: xintun.Place}, false, "xintun; ; <nil>"},
 		"somewhere in the village":           {kiosk, alerts.Place{}, false, "; 辛屯站; <nil>"},
 		"beside an older station":            {kiosk, alerts.Place{Words: "东街"}, true, "; 东街; <nil>"},
 	} {

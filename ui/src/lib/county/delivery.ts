@@ -1,4 +1,5 @@
 import type { Category, Grids, Person, Place, Shown, StationInfo } from '../api/api';
+import { withVillage } from '../geo/gridat';
 import { unmapped } from '../geo/unmapped';
 import { isClosed } from '../incident/closed';
 import { openReferrals } from '../incident/village';
@@ -30,7 +31,7 @@ export const delivers = (categories: readonly Category[]): boolean =>
 
 /** Where a document can be sent: every grid, and every listed village that the territory does not have. */
 export function destinations(homes: StationInfo[], territory: Grids): { key: string; name: string; township: string; place: Place }[] {
-  const grids = territory.grids.map(({ id, name, village = '', township }) => ({ key: id, name: name.includes(village) ? name : `${village} ${name}`, township, place: { grid: id } }));
+  const grids = territory.grids.map(({ id, name, village = '', township }) => ({ key: id, name: withVillage({ name, village }), township, place: { grid: id } }));
   const listed = unmapped(homes.filter((s) => s.kind === 'village'), territory);
   return [...grids, ...listed.map(({ name, township, place }) => ({ key: JSON.stringify([name, place]), name, township, place }))];
 }

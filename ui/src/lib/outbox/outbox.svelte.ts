@@ -146,7 +146,10 @@ export class Outbox {
   async #write(item: Item): Promise<void> {
     const db = await this.#db;
     if (!db) throw new Error('no database');
-    await db.put('items', $state.snapshot(item));
+    const tx = db.transaction('items', 'readwrite');
+    const written = Promise.all([tx.store.put($state.snapshot(item)), tx.done]);
+    (tx as Partial<typeof tx>).commit?.(); // a page that is being closed would abort it otherwise; Safari 14 has no commit
+    await written;
   }
 
   /** Sends all pending items, the oldest first; stops when no station is reachable. */

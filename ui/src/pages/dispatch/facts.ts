@@ -56,7 +56,7 @@ export const reportOf = (i: Shown, c: Category | undefined): string => (hidesWor
 
 /** Who will read what the desk writes down of a new report. */
 export function readersOf(c: Category, answers: Record<string, string>): Key {
-  if (c.alarm || c.police_only) return 'seen.police';
+  if (c.alarm) return 'seen.police';
   if (villageReads(c, answers)) return 'desk.seen.village';
   // A department does not read what is kept from the village; see alerts.tellsDepartment.
   return c.sealed || c.village ? 'desk.seen.handlers' : 'desk.seen.sent';

@@ -170,7 +170,7 @@ describe('the choices of a merge', () => {
 });
 
 it('says by category who reads a new report', () => {
-  const readers = [{ village: true }, {}, { sealed: true }, { alarm: true }].map((c) => readersOf(c as unknown as Category, {}));
+  const readers = [{ village: true, police_only: true }, {}, { sealed: true }, { alarm: true }].map((c) => readersOf(c as unknown as Category, {}));
   expect(readers).toEqual(['desk.seen.village', 'desk.seen.sent', 'desk.seen.handlers', 'seen.police']);
 });
 

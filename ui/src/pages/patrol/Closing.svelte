@@ -4,7 +4,7 @@
   import { say } from '../../words/words.svelte';
 
   // A matter has all that its outcome requires. Only a post or centre resolves it, so this says what it waits for.
-  const { desk, unsent }: { desk: Desk; /** the outcome is still on this phone */ unsent: boolean } = $props();
+  const { desk, unsent, byDesk = false }: { desk: Desk; /** the outcome is still on this phone */ unsent: boolean; byDesk?: boolean } = $props();
 
   /** A post that is in reach resolves within so many ms. If it has not, it has left the matter to its desk. */
   const resolvedWithin = 60_000;
@@ -21,4 +21,4 @@
   });
 </script>
 
-<p role="status"><strong>{say(cut ? 'work.closing.cut' : late ? 'work.closing.desk' : 'village.said')}</strong></p>
+<p role="status"><strong>{say(cut && !byDesk ? 'work.closing.cut' : late || byDesk ? 'work.closing.desk' : 'village.said')}</strong></p>

@@ -37,7 +37,7 @@
 {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
 {#if !urgentOnly}
   <SupportCalls {desk} incident={i} />
-  {#if task.redo}<p class="notice" role="status">{say(`redo.${task.redo}`)}</p>{/if}
+  {#if task.redo && !i.claimed}<p class="notice" role="status">{say(`redo.${task.redo}`)}</p>{/if}
   {#if task.over}
     <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
     {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}

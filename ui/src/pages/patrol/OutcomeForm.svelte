@@ -93,7 +93,7 @@
           {#each outcomes as o (`${o.code.id}/${o.way.result ?? ''}`)}
             <button type="button" disabled={lacksPhoto(o.way)} onclick={() => choose(o)}>
               {o.code.name[chosen.language]}
-              <small>{hint(o.way)}</small>
+              {#if hint(o.way) !== o.code.name[chosen.language]}<small>{hint(o.way)}</small>{/if}
             </button>
           {/each}
         </fieldset>

@@ -125,6 +125,8 @@
     display: flex;
     flex-wrap: wrap;
     gap: 8px;
+    padding-top: 8px;
+    border-top: 1px solid var(--line);
     background: var(--ground);
   }
   .ends [type='button'] {

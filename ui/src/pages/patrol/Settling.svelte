@@ -10,7 +10,7 @@
   import { roleName, roleWords } from '../../words/roles.svelte';
   import { chosen, say, type Key } from '../../words/words.svelte';
   import AskMediator, { mayAskMediator } from './AskMediator.svelte';
-  import { agreed, closesUponAnswer, hasUnsentOutcome, heldFor, isFinished, reportedOutcome, sendUnlessUndone, settles, withUnsent } from './closing.svelte';
+  import { agreed, closesUponAnswer, hasUnsentOutcome, heldFor, isFinished, redoes, reportedOutcome, sendUnlessUndone, settles, withUnsent } from './closing.svelte';
   import Closing from './Closing.svelte';
   import type { Sheet, Task } from './task.svelte';
 
@@ -52,7 +52,7 @@
   <p role="status"><span><strong>{say('work.held', { what: held.what })}</strong>{#if held.ends && visit}<br />{say('work.held.visit', { time: visitWords(visit, clock.now) })}{/if}</span></p>
   <button type="button" class="big figures" onclick={held.undo}>{say('patrol.undo', { n: left })}</button>
 {:else if isFinished(desk, incident)}
-  <Closing {desk} unsent={hasUnsentOutcome(desk, i)} />
+  <Closing {desk} byDesk={redoes(desk, i)} unsent={hasUnsentOutcome(desk, i)} />
 {:else}
   {#if reportedOutcome(desk, incident)}<p role="status">{say('work.incomplete')}</p>{/if}
   {#if way?.barred}

@@ -3,7 +3,7 @@ import type { Action, Category, Shown } from '../../lib/api/api';
 import { formatAffairs } from '../../lib/talk/conversation.svelte';
 import { isClosed } from '../../lib/incident/closed';
 import { isComplete } from '../../lib/incident/outcomes';
-import { participationOf } from '../../lib/incident/participation';
+import { participationOf, redoOf } from '../../lib/incident/participation';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { isAhead, isUnsent, sentTo } from '../../lib/duty/ownactions';
@@ -33,7 +33,7 @@ export const heldFor = (desk: Desk, incident: string): Held | undefined => held.
 const namesPhoto = (a: Action): boolean => (a.kind === 'stepped' || a.kind === 'feedback') && Boolean(a.evidence?.some((e) => e.kind === 'photo'));
 
 /**
- * Sends actions in their order after the time to undo them, also if the sheet was left. A page that is hidden sends at once,
+ * Sends actions in their order after the time to undo them, also if the sheet was left. A page that is hidden or left sends at once,
  * because its timers may never run again. The photo goes with the action that names it, and `sent` is given the last item.
  */
 export function sendUnlessUndone(desk: Desk, incident: string, what: string, actions: Action[], photo?: Blob, sent?: (item: Promise<Item>) => void): void {
@@ -41,11 +41,13 @@ export function sendUnlessUndone(desk: Desk, incident: string, what: string, act
   if (held.has(key)) return;
   const timer = setTimeout(send, undoFor);
   document.addEventListener('visibilitychange', send);
+  window.addEventListener('beforeunload', send);
   held.set(key, { what, ends: actions.some((a) => 'done' in a), until: Date.now() + undoFor, undo });
 
   function undo(): void {
     clearTimeout(timer);
     document.removeEventListener('visibilitychange', send);
+    window.removeEventListener('beforeunload', send);
     held.delete(key);
   }
 
@@ -84,8 +86,11 @@ const formatGrids = 15;
 
 const closesAsAssignee = (desk: Desk, i: Shown): boolean => Boolean(i.assignee_closes) && participationOf(i, desk.session.person?.id).assigned && desk.county.knows(formatGrids);
 
-/** Whether a station closes the matter once this person has reported a complete outcome. */
-export const settles = (desk: Desk, i: Shown): boolean => Boolean(i.offered) || closesAsAssignee(desk, i) || closesUponAnswer(desk, i);
+/** Whether he was sent to do a small matter again. He reports it as he did the first time, and the desk closes it. */
+export const redoes = (desk: Desk, i: Shown): boolean => Boolean(desk.county.category(i.category)?.village && i.mine?.assigned) && redoOf(i, desk.session.person?.id) === 'yours';
+
+/** Whether this person's work ends with the report of a complete outcome. */
+export const settles = (desk: Desk, i: Shown): boolean => Boolean(i.offered) || closesAsAssignee(desk, i) || closesUponAnswer(desk, i) || redoes(desk, i);
 
 /** Whether an outcome is still on this phone. */
 export const hasUnsentOutcome = (desk: Desk, i: Shown): boolean => sentTo(desk, i.id, ['feedback']).some((s) => isUnsent(s) && s.body.done);

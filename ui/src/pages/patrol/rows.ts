@@ -78,7 +78,7 @@ export function standingOf(i: Shown, category: Category | undefined, who: Person
   if (i.mine?.raised && isOfDepartment(who) && !referred) return { group: 'asked', words: say(`deliver.${progressOf(i)}`) };
   if (isAlarm(i, category)) return standingOfAlarm(i, who, now);
   const redo = redoOf(i, who?.id);
-  if (redo === 'waits') return { group: 'today', words: say('redo.waits'), presses: true };
+  if (redo === 'waits') return { group: i.mine ? 'today' : 'others', words: say('redo.waits'), presses: Boolean(i.mine) };
   if (redo === 'others') return { group: 'others', words: say('redo.others') };
   if (referred?.step === 'answered') return { group: 'waiting', words: say('refer.step.answered') };
   if (referred) {
