@@ -1,13 +1,18 @@
 package node
 
 import (
+	"encoding/json"
 	"net/http"
 	"net/url"
+	"os"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
+
 	"hivemesh/alerts"
+	"hivemesh/configs"
 )
 
 // The month said 100 % satisfied after a 不满意: only judged rounds counted, and a reopening by the desk dropped the others.
@@ -63,6 +68,46 @@ func TestTheMonthCountsEveryVerdict(t *testing.T) {
 		other := m.hire(post, "曹督察", alerts.Grant{Role: alerts.Auditor, Area: "曹家务乡"})
 		if text := reads(other, "/v1/reports/month.csv", "事项合计,件,0,", "北曹家务村", "只统计制表人辖区"); strings.Contains(text, "辛屯村") {
 			t.Errorf("the report goes beyond its reader's area:\n%s", text)
+		}
+	})
+}
+
+// A village that only the list has, here a second 辛屯村, had an id for a name, shared its namesake's row, and was a box to the audit.
+func TestAVillageWithoutABoxHasItsOwnRowAndName(t *testing.T) {
+	const planned = "  - {id: v330f75ce, name: 辛屯村, kind: village, cell: yongqing, township: 曹家务乡, place: {lon: 116.7, lat: 39.2}}\n"
+	withHistory(t, []string{post, xinzhuang}, func(m *mesh) {
+		county := strings.Replace(string(configs.County), "\nstations:\n", "\nstations:\n"+planned, 1)
+		for _, cfg := range m.configs {
+			if err := os.WriteFile(cfg.County, []byte(county), 0o600); err != nil {
+				m.t.Fatal(err)
+			}
+		}
+	}, func(m *mesh) {
+		t := m.t
+		other, _, _ := m.raise(xinzhuang, scene("dispute", "xinzhuang", "quarrel"))
+		resident := m.signIn(post, map[string]any{"resident": strings.Repeat("a", 32)})
+		m.must(http.StatusAccepted, post, "/v1/alerts", resident, map[string]any{"category": "dispute", "station": "v330f75ce", "place": map[string]any{"words": "后街"}})
+		m.eventually(20*time.Second, "recorded", m.agreed)
+		m.auditFindsNothing(post)
+
+		_, file := m.ask(post, "auditor-jin", "/v1/reports/figures.csv")
+		for _, row := range []string{"村,曹家务乡 辛屯村,曹家务乡 辛屯村,1,", "村,韩村镇 辛屯村,韩村镇 辛屯村,1,", "站点,辛屯村,v330f75ce,1,"} {
+			if !strings.Contains(file, row) {
+				t.Errorf("the figures lack %s:\n%s", row, file)
+			}
+		}
+		_, file = m.ask(post, "auditor-jin", "/v1/history.csv?village="+url.QueryEscape("曹家务乡 辛屯村"))
+		if !strings.Contains(file, ",辛屯村,曹家务乡,辛屯村,") || !strings.Contains(file, ",县本级片区") || strings.Contains(file, other) {
+			t.Errorf("the list behind its row:\n%s", file)
+		}
+		var page alerts.Report
+		_, file = m.ask(post, "auditor-jin", "/v1/reports/figures")
+		if err := json.Unmarshal([]byte(file), &page); err != nil || page.StationNames["v330f75ce"] != "辛屯村" {
+			t.Fatalf("the page gets %s (%v)", file, err)
+		}
+		shown, counted := m.audit(post, m.configs[post].Dir)
+		if diff := cmp.Diff(shown.Report, counted.Report) + cmp.Diff(page.Groupings, counted.Report.Groupings) + cmp.Diff(page.Coverage, counted.Report.Coverage); diff != "" {
+			t.Errorf("the page and the audit differ:\n%s", diff)
 		}
 	})
 }

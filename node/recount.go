@@ -18,6 +18,7 @@ import (
 	"hivemesh/node/history"
 	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/villages"
 	"hivemesh/node/textfile"
 	"hivemesh/node/web"
 )
@@ -56,9 +57,46 @@ func Audit(ctx context.Context, dir string, span alerts.Span, snapshot func() (i
 		return shown, counted, r.names, err
 	}
 	shown = Counted{Report: c.Report, Incidents: c.Shown, Differences: c.Differences, Unchecked: c.Unchecked}
-	counted = Counted{Report: r.tables.Rules.Count(c.Recorded, span, r.tables.Stations), Incidents: c.Recorded}
+	counted = Counted{Report: r.tables.Rules.Count(r.namesakesApart(c.Recorded, span), span, r.tables.Stations), Incidents: c.Recorded}
 	counted.Report.AsOf = c.Report.AsOf
+	boxes, err := r.boxes()
+	if err != nil {
+		return shown, counted, r.names, fmt.Errorf("the snapshot's certificates: %w", err)
+	}
+	shown.Report.Coverage, counted.Report.Coverage = villages.Coverage(shown.Report, span, boxes), villages.Coverage(counted.Report, span, boxes)
 	return shown, counted, r.names, nil
+}
+
+// namesakesApart names the villages of incidents as history groups them.
+func (r *recount) namesakesApart(list []alerts.IncidentSummary, span alerts.Span) []alerts.IncidentSummary {
+	if span.Township != "" || span.Village != "" {
+		return list
+	}
+	list = slices.Clone(list)
+	for k := range list {
+		if m := &list[k]; m.Township != "" && slices.Contains(r.tables.Namesakes, m.Village) {
+			m.Village = m.Township + " " + m.Village
+		}
+	}
+	return list
+}
+
+// boxes returns the stations that have a certificate which is not revoked.
+func (r *recount) boxes() (out []alerts.Placed, err error) {
+	keyring, err := r.head.Keyring()
+	if err != nil {
+		return nil, err
+	}
+	for _, signed := range r.head.Revocations {
+		if _, err := keyring.ApplyRevocation(signed); err != nil {
+			return nil, err
+		}
+	}
+	for _, who := range keyring.Stations() {
+		listed, _ := r.county.Place(who.Station)
+		out = append(out, alerts.Placed{Station: who.Station, Township: listed.Township})
+	}
+	return out, nil
 }
 
 // record returns what was read, once all of it is verified.
@@ -141,7 +179,7 @@ func (r *recount) readTables() error {
 	if own, err := config.ParseRules(r.head.Rules, true); recorded != nil && err == nil {
 		rules = config.WithEarlierRules(rules, recorded, own)
 	}
-	r.tables = archive.Tables(&c, rules, territory)
+	r.county, r.tables = &c, archive.Tables(&c, rules, territory)
 	r.names = web.Names{Rules: rules, Stations: map[alerts.StationID]string{}}
 	for _, s := range c.Stations {
 		r.names.Stations[s.ID] = s.Name
@@ -170,6 +208,7 @@ func useRecordedStations(c *config.County, d *alerts.Directory) error {
 type recount struct {
 	upto   map[alerts.CellID]uint64
 	head   cluster.SnapshotHead
+	county *config.County
 	tables history.Tables
 	names  web.Names
 	cells  []recountCell

@@ -62,7 +62,8 @@ var allowedImports = map[string][]string{
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/conceal", "node/internal/losses", "node/internal/submit/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/monthly", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
 		"node/release", "node/internal/ruleoffers", "node/internal/rulesform", "node/internal/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors", "node/internal/inputs/plainhttp",
-		"node/internal/accessline", "node/internal/agreed", "node/internal/audience", "node/internal/personchange", "node/internal/rights"},
+		"node/internal/accessline", "node/internal/agreed", "node/internal/audience", "node/internal/personchange", "node/internal/rights",
+		"node/internal/rounds", "node/internal/villages"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/demophone", "node/internal/unpaired", "node/web", "ui"}),
 
 	"node/internal/acme":          {"cluster/disk", "node/textfile"},
@@ -85,7 +86,7 @@ var allowedImports = map[string][]string{
 	"node/internal/phones": {"alerts", "cluster/gossip", "cluster/trust"},
 
 	"node/internal/territoryfile": {"alerts", "node/api", "node/internal/geofile", "node/sheet"},
-	"node/internal/rulesform":     {"alerts", "node/api", "node/internal/ruleoffers", "node/internal/yamledit", "node/textfile"},
+	"node/internal/rulesform":     {"alerts", "node/api", "node/internal/rounds", "node/internal/ruleoffers", "node/internal/yamledit", "node/textfile"},
 	"node/internal/ruleoffers":    {"alerts", "configs", "node/api", "node/internal/yamledit", "node/textfile"},
 	"node/internal/yamledit":      {},
 
@@ -103,6 +104,7 @@ var allowedImports = map[string][]string{
 		"node/internal/people", "node/internal/roomtest", "node/internal/submit", "node/internal/view"},
 
 	"node/web/internal/strict":   {},
+	"node/internal/rounds":       {"alerts", "node/internal/villages"},
 	"node/internal/villages":     {"alerts"},
 	"node/web/internal/monthly":  {"alerts", "node/api", "node/internal/villages", "node/sheet"},
 	"node/web/internal/patch":    {},

@@ -49,6 +49,9 @@ type Tables struct {
 	Stations []alerts.Placed
 
 	Texts func(alerts.IncidentID, alerts.Hash) *alerts.Attachment // those that this station has; nil: none
+
+	// Namesakes are names of villages in several townships. Unless a span names a place, their groups have keys such as "甲镇 东村".
+	Namesakes []string
 }
 
 // Projection maintains one station's history file. Its methods are safe for concurrent use.

@@ -128,7 +128,7 @@ func spanCondition(s alerts.Span) condition {
 		{!s.From.IsZero(), "raised >= ?", s.From.UnixMilli()}, {!s.To.IsZero(), "raised < ?", s.To.UnixMilli()},
 		{s.Cell != "", "cell = ?", string(s.Cell)}, {s.Category != "", "category = ?", s.Category},
 		{s.Grade != 0, "grade = ?", int(s.Grade)}, {s.Level != "", "level = ?", string(s.Level)},
-		{s.Station != "", "station = ?", string(s.Station)}, {s.Village != "", "village = ?", s.Village},
+		{s.Station != "", "station = ?", string(s.Station)}, {s.Village != "", "? IN (village, " + townshipAndVillage + ")", s.Village},
 		{s.Township != "", "township = ?", s.Township},
 	} {
 		if c.requested {
@@ -166,7 +166,10 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 		return out, err
 	}
 	c := query{ctx, tx, all.and("drill = 0 AND merged_into = ''")}
-	took, err := c.durations()
+	if span.Township != "" || span.Village != "" {
+		t.Namesakes = nil
+	}
+	took, err := c.durations(t.Namesakes)
 	if err != nil {
 		return out, err
 	}
@@ -178,7 +181,7 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 		out.All = whole[0].Figures
 	}
 	for _, by := range alerts.Dimensions {
-		groups, err := c.groups(columnOf(by), took[by], t.Rules.Tallies)
+		groups, err := c.groups(columnOf(by, t.Namesakes), took[by], t.Rules.Tallies)
 		if err != nil {
 			return out, fmt.Errorf("by %s: %w", by, err)
 		}
@@ -196,10 +199,15 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 	return out, nil
 }
 
+const townshipAndVillage = "LTRIM(township || ' ' || village)"
+
 // columnOf returns the SQL expression for a dimension.
-func columnOf(by alerts.Dimension) string {
-	if by == alerts.ByGrade {
+func columnOf(by alerts.Dimension, namesakes []string) string {
+	switch {
+	case by == alerts.ByGrade:
 		return "CAST(grade AS TEXT)"
+	case by == alerts.ByVillage && len(namesakes) > 0:
+		return "IIF(" + oneOf("village", namesakes) + ", " + townshipAndVillage + ", village)"
 	}
 	return string(by)
 }
@@ -300,12 +308,12 @@ func tallyCondition(t alerts.Tally) string {
 type durations [4][]int64
 
 // durations reads them for all dimensions in one query; the empty dimension and key hold those of all incidents.
-func (c query) durations() (map[alerts.Dimension]map[string]*durations, error) {
+func (c query) durations(namesakes []string) (map[alerts.Dimension]map[string]*durations, error) {
 	out := map[alerts.Dimension]map[string]*durations{"": {}}
 	columns := ""
 	for _, by := range alerts.Dimensions {
 		out[by] = map[string]*durations{}
-		columns += columnOf(by) + ", "
+		columns += columnOf(by, namesakes) + ", "
 	}
 	err := c.each(`SELECT `+columns+`answered - raised, dispatched - raised, MAX(0, arrived - dispatched), resolved - raised FROM matter WHERE `+c.text, func(scan func(...any) error) error {
 		keys := make([]string, len(alerts.Dimensions))

@@ -36,7 +36,7 @@ func (k *Projection) Find(ctx context.Context, s alerts.Search) (list []alerts.F
 		w = w.and(figureCondition(k.tables().Rules, s))
 	}
 	if s.Lacks == alerts.ByTownship || s.Lacks == alerts.ByVillage {
-		w = w.and(columnOf(s.Lacks) + " = ''")
+		w = w.and(string(s.Lacks) + " = ''")
 	}
 	if s.Drill != nil {
 		w = w.and("drill = ?", *s.Drill)

@@ -99,7 +99,7 @@ type SpanInput struct {
 	Grade    int              `query:"grade" minimum:"0" maximum:"4" doc:"0: all"`
 	Level    string           `query:"level" enum:"village,township,county"`
 	Station  alerts.StationID `query:"station" maxLength:"64" doc:"the station where it was raised"`
-	Village  string           `query:"village" maxLength:"60"`
+	Village  string           `query:"village" maxLength:"121" doc:"its name, or its township's, a space and its own, as figures name villages that share a name"`
 	Township string           `query:"township" maxLength:"60"`
 }
 

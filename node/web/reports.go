@@ -4,13 +4,12 @@ import (
 	"context"
 	"io"
 	"net/http"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/villages"
 	"hivemesh/node/sheet"
 )
 
@@ -111,31 +110,15 @@ func (s *historyServer) report(ctx context.Context, c *call, in *SpanInput) (ale
 			r.StationNames[alerts.StationID(row.Key)] = names.name(g.By, row.Key)
 		}
 	}
-	r.Coverage = s.coverageOfBoxes(r, span)
+	var boxes []alerts.Placed
+	for _, box := range s.members.Stations() {
+		boxes = append(boxes, alerts.Placed{Station: box.ID, Township: box.Township})
+	}
+	r.Coverage = villages.Coverage(r, span, boxes)
 	return r, nil
 }
 
 func (s *historyServer) names() Names { return displayNames(s.homes, s.county, s.changes) }
-
-// coverageOfBoxes counts only the stations that have a box, which history cannot tell from the record. A township without any
-// keeps its row.
-func (s *historyServer) coverageOfBoxes(r alerts.Report, span alerts.Span) []alerts.Cover {
-	var boxes []alerts.Placed
-	raised, reached := map[alerts.StationID]bool{}, map[alerts.StationID]bool{}
-	for _, box := range s.members.Stations() {
-		boxes = append(boxes, alerts.Placed{Station: box.ID, Township: box.Township})
-		_, raised[box.ID] = r.StationNames[box.ID]
-		_, reached[box.ID] = slices.BinarySearch(r.Reached, box.ID)
-	}
-	rows := alerts.CoverageOf(boxes, span, raised, reached)
-	for _, listed := range r.Coverage {
-		k, found := slices.BinarySearchFunc(rows, listed.Township, func(c alerts.Cover, name string) int { return strings.Compare(c.Township, name) })
-		if !found && listed.Township != "" {
-			rows = slices.Insert(rows, k, alerts.Cover{Township: listed.Township})
-		}
-	}
-	return rows
-}
 
 // fileOutput is a file to download.
 type fileOutput struct {

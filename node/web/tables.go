@@ -22,14 +22,21 @@ type Names struct {
 
 	former   []alerts.Coded // categories that Rules no longer has
 	wordings map[string][]api.FormerWording
-	areas    map[string]string // by id
-	members  Members           // knows which box replaced another; may be nil
+	areas    map[string]string        // by id
+	cells    map[alerts.CellID]string // a cell has no name: screens call it by its townships
+	members  Members                  // knows which box replaced another; may be nil
 }
 
 // displayNames are the names in force, and those that earlier rules had.
 func displayNames(h homes, county County, changes ConfigChanges) Names {
 	n := Names{Rules: county.Rules(), Stations: map[alerts.StationID]string{}, former: changes.FormerNames(alerts.KindRulesSet), wordings: changes.FormerWordings()}
-	n.members, n.areas = h.members, map[string]string{}
+	n.members, n.areas, n.cells = h.members, map[string]string{}, map[alerts.CellID]string{}
+	for _, c := range county.CellViews() {
+		n.cells[c.Cell] = strings.Join(c.Townships, "、")
+		if c.Home && len(c.Townships) == 0 {
+			n.cells[c.Cell] = "县本级片区"
+		}
+	}
 	for _, gone := range changes.FormerNames(alerts.KindStationsSet) {
 		n.Stations[alerts.StationID(gone.ID)] = gone.Name.Zh
 	}
@@ -184,7 +191,7 @@ var historyHeads = slices.Concat([]string{
 	"编号 Number", "片区 Cell", "记录序号 Entry", "类别 Category", "等级 Grade", "层级 Level", "状态 Status", "上报站点 Station", "乡镇 Township", "村 Village", "网格 Grid", "地点 Place", "内容 Said",
 	"演练 Drill", "重办次数 Reopened", "上报 Raised", "应答 Answered", "研判 Graded", "派遣 Dispatched", "到场 Arrived", "办结 Resolved", "核查 Verified", "回访 Followed up", "评判 Judged",
 	"结束 Closed", "满意 Satisfied", "基本满意 Partly", "不满意 Unsatisfied", "未表态 No opinion", "事件标识 ID", "结果 Outcome", "网格编号 Grid ID",
-}, verdictHeads)
+}, verdictHeads, []string{"片区名称 Cell name"})
 
 // historyTable is the result of a search, up to maxExport incidents.
 func (s *historyServer) historyTable(ctx context.Context, c *call, in *SearchInput) (sheet.Table, error) {
@@ -278,5 +285,5 @@ func historyRow(f *alerts.FoundIncident, n Names) []any {
 		row = append(row, at.In(alerts.ChinaTime))
 	}
 	row = append(row, f.Satisfied, f.Partly, f.Unsatisfied, f.NoOpinion, string(f.ID), n.codeName(f.Category, f.Code, f.Resolved), sheet.Code(f.Grid))
-	return append(row, verdictCells(f.FirstVerdicts, f.LastVerdicts)...)
+	return slices.Concat(row, verdictCells(f.FirstVerdicts, f.LastVerdicts), []any{n.cells[f.Cell]})
 }

@@ -19,7 +19,7 @@ func TestReportsAreTablesForPeople(t *testing.T) {
 			"dispute":  {Name: alerts.Text{Zh: "矛盾纠纷"}, Template: alerts.Template{Codes: []alerts.Outcome{{Coded: alerts.Coded{ID: "agreed", Name: alerts.Text{Zh: "调解成功"}}}}}},
 			"domestic": {Name: alerts.Text{Zh: "家庭暴力"}}, "panic": {Name: alerts.Text{Zh: "紧急求助"}},
 		}},
-		Stations: map[alerts.StationID]string{"post": "韩村镇派出所"}, areas: map[string]string{"xinzhuang": "第一网格"},
+		Stations: map[alerts.StationID]string{"post": "韩村镇派出所"}, areas: map[string]string{"xinzhuang": "第一网格"}, cells: map[alerts.CellID]string{"yongqing": "韩村镇"},
 	}
 	f := alerts.Figures{Incidents: 2, Open: 1, Resolved: 1, Verdicts: alerts.Verdicts{Partly: 1}, FirstVerdicts: alerts.Verdicts{Unsatisfied: 1}, LastVerdicts: alerts.Verdicts{Partly: 1}, Tallies: map[string]int{"mediated": 1}, Answer: alerts.Spread{N: 2, P50: 12.5, P90: 60}}
 	report := alerts.Report{
@@ -42,7 +42,7 @@ func TestReportsAreTablesForPeople(t *testing.T) {
 	m.Code = "agreed"
 	m.Raised = time.Date(2026, 3, 1, 16, 0, 0, 0, time.UTC) // midnight in China
 	csvIs(t, IncidentTable([]alerts.IncidentSummary{m}, names), strings.Join(historyHeads, ","),
-		"6297 8037,yongqing,7,矛盾纠纷,Ⅳ 一般,村,处置中,韩村镇派出所,韩村镇,辛屯村,第一网格,辛屯村 =村西头,,演练,0,2026-03-02 00:00:00,,,,,,,,,,0,0,0,0,6f0ac9f5-4a5e-5f3a-9e0f-6d1f3f7f2a11,调解成功,xinzhuang,0,0,0,0,0,0,0,0")
+		"6297 8037,yongqing,7,矛盾纠纷,Ⅳ 一般,村,处置中,韩村镇派出所,韩村镇,辛屯村,第一网格,辛屯村 =村西头,,演练,0,2026-03-02 00:00:00,,,,,,,,,,0,0,0,0,6f0ac9f5-4a5e-5f3a-9e0f-6d1f3f7f2a11,调解成功,xinzhuang,0,0,0,0,0,0,0,0,韩村镇")
 }
 
 func TestAnOutcomeIsNamedAsItWasWhenItWasChosen(t *testing.T) {

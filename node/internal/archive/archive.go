@@ -164,6 +164,7 @@ func Tables(c *config.County, r *alerts.Rules, territory *alerts.Territory) hist
 	}
 	t := history.Tables{Version: fmt.Sprintf("%x", sha256.Sum256(encoded)), Rules: r}
 	all := villages.New(territory, c.Listed())
+	t.Namesakes = all.Namesakes()
 	t.Locality = func(i *alerts.Incident) alerts.Locality {
 		home, _ := c.Place(i.Home())
 		return all.Complete(c.Locality(territory, i), home.ID)

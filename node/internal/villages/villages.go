@@ -120,6 +120,18 @@ func (l *List) join(v *Village, s alerts.ListedStation) {
 	l.byStation[s.ID] = v
 }
 
+// Namesakes returns the names that villages of several townships share.
+func (l *List) Namesakes() (names []string) {
+	townships := map[string]string{}
+	for _, v := range l.All {
+		if other, seen := townships[v.Name]; seen && other != v.Township {
+			names = append(names, v.Name)
+		}
+		townships[v.Name] = v.Township
+	}
+	return names
+}
+
 // OfStation returns the village that a station stands for, or nil.
 func (l *List) OfStation(id alerts.StationID) *Village { return l.byStation[id] }
 

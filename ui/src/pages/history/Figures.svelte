@@ -97,7 +97,9 @@
 {#if list}<FigureList {client} of={list} heading={say('history.figures')} {categories} {stations} {close} />{/if}
 <div hidden={!!list}>
   <p class="quiet">
-    {say('history.left', { drills: report.drills, duplicates: report.duplicates })}
+    {say('history.left')}
+    <Count of={listed(span, 'drills', report.drills)} text={say('history.left.drills', { n: report.drills })} {open} />
+    <Count of={listed(span, 'duplicates', report.duplicates)} text={say('history.left.duplicates', { n: report.duplicates })} {open} />{say('month.stop')}
     {#if report.limited}{say('history.limited')}{/if}
     {#each report.as_of as a (a.cell)}<span>{say('history.asof', { cell: cells.length > 1 ? cellName(cells, a.cell) : say('month.county'), n: a.index })}</span> {/each}
   </p>

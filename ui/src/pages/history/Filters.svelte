@@ -2,12 +2,13 @@
   import { officialWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
   import type { Asked } from './query';
-  import type { Category, Grids, StationInfo } from './types';
+  import type { Category, Grids, StationInfo, VillageMonth } from './types';
+  import { villageChoices } from './villages';
 
   let {
-    asked = $bindable(), categories, stations, grids, single, busy, ask,
+    asked = $bindable(), categories, stations, grids, villages, single, busy, ask,
   }: {
-    asked: Asked; categories: Category[]; stations: StationInfo[]; grids: Grids['grids']; single: boolean; busy: boolean; ask: () => void;
+    asked: Asked; categories: Category[]; stations: StationInfo[]; grids: Grids['grids']; villages: VillageMonth[]; single: boolean; busy: boolean; ask: () => void;
   } = $props();
 
   const statuses = [
@@ -16,7 +17,7 @@
   ];
   const sorted = (list: (string | undefined)[]): string[] => [...new Set(list.filter((x): x is string => !!x))].sort();
   const townships = $derived(sorted([...grids.map((g) => g.township), ...stations.map((s) => s.township)]));
-  const villages = $derived(sorted(grids.filter((g) => !asked.township || g.township === asked.township).map((g) => g.village ?? g.name)));
+  const choices = $derived(sorted(villageChoices([...villages, ...grids.map((g) => ({ name: g.village ?? g.name, township: g.township }))], asked.township)));
 </script>
 
 <form
@@ -62,7 +63,7 @@
     {say('history.village')}
     <select bind:value={asked.village}>
       <option value="">{say('history.all')}</option>
-      {#each villages as v (v)}<option value={v}>{v}</option>{/each}
+      {#each choices as v (v)}<option value={v}>{v}</option>{/each}
     </select>
   </label>
   <label>

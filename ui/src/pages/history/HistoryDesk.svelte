@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { Category, Client, Grids, HistoryIncident, HistoryPage, Report, StationInfo, Tally } from './types';
+  import type { Category, Client, Grids, HistoryIncident, HistoryPage, Report, StationInfo, Tally, VillageMonth, VillageReport } from './types';
   import type { Cell, Coded } from '../../lib/api/api';
   import { has, type Session } from '../../lib/session/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
@@ -39,6 +39,7 @@
   /** Whether the county's names have come, or failed to. */
   let named = $state(false);
   let grids = $state.raw<Grids['grids']>([]);
+  let villages = $state.raw<VillageMonth[]>([]);
   const mayErase = $derived(has(session.person, ['admin']));
 
   async function doing(what: () => Promise<void>): Promise<void> {
@@ -93,6 +94,7 @@
     [categories, tallies, stations, grids] = [rules.categories, rules.tallies ?? [], [...known.stations, ...(known.planned ?? [])], territory.grids];
     [boxes, cells, named] = [known.stations, all.cells, true];
     await ask();
+    ({ villages } = await client.get<VillageReport>('/v1/reports/villages').catch(() => ({ villages: [] })));
   });
 </script>
 
@@ -114,7 +116,7 @@
 </header>
 <main aria-busy={busy}>
   {#if view === 'find' || view === 'figures'}
-    <Filters bind:asked {categories} {stations} {grids} single={view === 'find'} {busy} {ask} />
+    <Filters bind:asked {categories} {stations} {grids} {villages} single={view === 'find'} {busy} {ask} />
     <Printed asked={shown} {categories} {stations} />
   {/if}
   {#if trouble}<p role="alert" class="notice">{say('history.trouble', { why: trouble })}</p>{/if}

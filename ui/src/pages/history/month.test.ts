@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { asked, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, percent, places, results, rowsOf, stepped, unanswered } from './month';
 import type { FigureRow, HistoryIncident, Report, VillageMonth } from './types';
-import { villageShares } from './villages';
+import { villageChoices, villageShares } from './villages';
 
 const village = (name: string, v: Partial<VillageMonth> = {}): VillageMonth => ({ name, township: '韩村镇', matters: 0, lacks: [], ...v });
 const unrated = { satisfied: 0, partly: 0, unsatisfied: 0, no_opinion: 0 };
@@ -89,4 +89,14 @@ describe('the monthly report', () => {
   it('shows 100% only for the whole', () => {
     expect([percent(299, 300), percent(3, 3), percent(0, 0)]).toEqual(['99%', '100%', '–']);
   });
+});
+
+it('offers villages of the same name apart', () => {
+  const all = [village('东村'), village('西村'), village('东村', { township: '乙乡' })];
+  expect(villageChoices(all, '')).toEqual(['韩村镇 东村', '西村', '乙乡 东村']);
+  expect(villageChoices(all, '乙乡')).toEqual(['乙乡 东村']);
+});
+
+it('lists the drills that the figures leave out', () => {
+  expect(listPath(listed(asked('2026-11', ''), 'drills', 1))).toBe('/v1/history?from=2026-11-01&to=2026-11-30&drill=only&limit=500');
 });

@@ -50,9 +50,9 @@ type Verdicts = FigureRow['verdicts'];
 export const verdictsOf = (f: FigureRow | HistoryIncident, end?: End): Verdicts => (end ? f[`${end}_verdicts`] : f.verdicts);
 export const rated = (v: Verdicts): number => v.satisfied + v.partly + v.unsatisfied;
 
-/** The figures that have a list, named as in the API. */
+/** The figures that have a list, named as in the API; drills have a filter of their own there. */
 export type Figure =
-  | 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'duplicates' | 'tally' | 'tally_base'
+  | 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'duplicates' | 'drills' | 'tally' | 'tally_base'
   | 'answered' | 'unanswered' | 'dispatched' | 'arrived' | 'verified' | 'followed_up' | 'judged' | 'rated' | keyof Verdicts;
 
 /** Parameters of the search that narrow a figure down. */
@@ -77,7 +77,8 @@ const perPage = '500';
 
 export function listPath({ sheet, figure, only: { end, ...only } }: Listed, after = ''): string {
   const query = { ...('month' in sheet ? asked(sheet.month, sheet.township) : sheet), ...only, figure: end ? `${end}_${figure}` : figure, limit: perPage };
-  return findPath(query, after);
+  const drills = { ...query, figure: '', drill: 'only' as const };
+  return findPath(figure === 'drills' ? drills : query, after);
 }
 
 /** The rows of a list. A figure that counts verdicts has a row for each, since an incident may have several. */

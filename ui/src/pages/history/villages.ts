@@ -1,7 +1,15 @@
 import { chosen, say } from '../../words/words.svelte';
 import type { Tally, VillageMonth } from './types';
 
-// The figures of a month that count villages.
+// The villages to choose from, and the figures of a month that count villages.
+
+/** The filter's values for a township, or for all. A name that several townships have begins with the township, as in the figures. */
+export function villageChoices(all: { name: string; township?: string | undefined }[], township: string): string[] {
+  const placed = all.filter((v) => v.township);
+  const last = new Map(placed.map((v) => [v.name, v.township]));
+  const shared = new Set(placed.filter((v) => last.get(v.name) !== v.township).map((v) => v.name));
+  return all.filter((v) => !township || v.township === township).map((v) => (v.township && shared.has(v.name) ? `${v.township} ${v.name}` : v.name));
+}
 
 /** Some villages, under the name of their figure. */
 export interface VillageSet {

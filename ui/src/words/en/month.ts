@@ -23,6 +23,7 @@ export const month = {
   'month.of.void': 'Void',
   'month.of.cancelled': 'Cancelled',
   'month.of.reopened': 'Reopened',
+  'month.of.drills': 'Drills',
   'month.of.duplicates': 'Merged',
   'month.of.answered': 'Answered',
   'month.of.rated': 'Verdicts, one in each row',

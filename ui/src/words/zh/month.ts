@@ -23,6 +23,7 @@ export const month = {
   'month.of.void': '不予受理',
   'month.of.cancelled': '已撤销',
   'month.of.reopened': '重办过',
+  'month.of.drills': '演练',
   'month.of.duplicates': '已并案',
   'month.of.answered': '有人应答',
   'month.of.rated': '群众评价（每份一行）',

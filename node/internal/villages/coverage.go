@@ -1,0 +1,32 @@
+package villages
+
+import (
+	"slices"
+	"strings"
+
+	"hivemesh/alerts"
+)
+
+// Coverage recounts a report's coverage for the stations that have a box, which history cannot tell from the record. A township
+// without any keeps its row.
+func Coverage(r alerts.Report, span alerts.Span, boxes []alerts.Placed) []alerts.Cover {
+	var byStation []alerts.Group
+	for _, g := range r.Groupings {
+		if g.By == alerts.ByStation {
+			byStation = g.Groups
+		}
+	}
+	raised, reached := map[alerts.StationID]bool{}, map[alerts.StationID]bool{}
+	for _, box := range boxes {
+		_, raised[box.Station] = slices.BinarySearchFunc(byStation, string(box.Station), func(g alerts.Group, id string) int { return strings.Compare(g.Key, id) })
+		_, reached[box.Station] = slices.BinarySearch(r.Reached, box.Station)
+	}
+	rows := alerts.CoverageOf(boxes, span, raised, reached)
+	for _, listed := range r.Coverage {
+		k, found := slices.BinarySearchFunc(rows, listed.Township, func(c alerts.Cover, name string) int { return strings.Compare(c.Township, name) })
+		if !found && listed.Township != "" {
+			rows = slices.Insert(rows, k, alerts.Cover{Township: listed.Township})
+		}
+	}
+	return rows
+}
