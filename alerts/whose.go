@@ -3,6 +3,7 @@ package alerts
 import (
 	"cmp"
 	"slices"
+	"strings"
 )
 
 // Whose village is this? A village's people are those whose home is one of its stations, with or without a box (HomesOf), and
@@ -15,8 +16,8 @@ const (
 	maxFound = 10
 )
 
-// HomesOf returns the stations of the village in which a place lies, with or without a box, the nearest first. A place in no
-// village of the territory belongs to the nearest village within reach.
+// HomesOf returns the stations of the village in which a place lies, with or without a box, the nearest first: those named
+// after it, or else the nearest in it. A place in no village of the territory belongs to the nearest village within reach.
 func (t *Territory) HomesOf(p Place, listed []ListedStation) (homes []StationID) {
 	village := t.VillageAround(t.AreaOf(p))
 	at, reach := p.Point, float64(villageReach)
@@ -27,14 +28,24 @@ func (t *Territory) HomesOf(p Place, listed []ListedStation) (homes []StationID)
 		return s.Kind != Village || s.Place == nil || at == nil || s.Place.Distance(*at) > reach
 	})
 	slices.SortStableFunc(near, func(a, b ListedStation) int { return cmp.Compare(a.Place.Distance(*at), b.Place.Distance(*at)) })
+	var nearest []StationID
 	for _, s := range near {
 		if village == nil {
 			return []StationID{s.ID}
 		}
-		// A list's coordinates may lie just outside the village's border.
-		if in := t.VillageAround(t.AreaAt(*s.Place)); in == village || in == nil && s.Name == village.Name {
+		in, named := t.VillageAround(t.AreaAt(*s.Place)), strings.HasPrefix(strings.TrimPrefix(s.Name, s.Township), village.Name)
+		switch {
+		case named && (in == village || in == nil): // a list's coordinates may lie just outside the border
 			homes = append(homes, s.ID)
+		case in != village || nearest != nil:
+		case *s.Place == *at && homes == nil: // a neighbourhood within another village's border has its own people
+			return []StationID{s.ID}
+		default:
+			nearest = []StationID{s.ID}
 		}
+	}
+	if homes == nil {
+		return nearest
 	}
 	return homes[:min(len(homes), maxFound)]
 }

@@ -1,6 +1,9 @@
 package alerts
 
-import "testing"
+import (
+	"fmt"
+	"testing"
+)
 
 // asksFirst checks whether the first turn asks who, and that his screen is told the same.
 func (s *story) asksFirst(who Subject, want bool) {
@@ -37,5 +40,19 @@ func TestAVillageIsOnesOwnOnlyInTheRoleThatHasIt(t *testing.T) {
 	his, police := Place{Grid: "other"}, []Role{AuxiliaryPolice}
 	if got := [3]bool{who.Serves(his, police), who.Serves(his, []Role{Mediator}), who.Serves(Place{Grid: "g1"}, police)}; got != [3]bool{true} {
 		t.Errorf("his village, in another role, another village: %v", got)
+	}
+}
+
+func TestTheStationsOfAPlacesVillage(t *testing.T) {
+	at := func(lon float64) *Point { return &Point{lon, 39.32} }
+	listed := []ListedStation{
+		{ID: "east", Name: "后街村东站", Kind: Village, Place: at(116.505)}, {ID: "main", Name: "后街村", Kind: Village, Place: at(116.5)},
+		{ID: "estate", Name: "鑫苑社区", Kind: Village, Place: at(116.496)}, {ID: "school", Name: "后街村小学", Kind: School, Place: at(116.501)},
+		{ID: "hall", Name: "村委会", Kind: Village, Place: at(116.6)}, {ID: "far", Name: "远方村", Kind: Village, Place: at(116.7)},
+	}
+	for lon, want := range map[float64]string{116.497: "[main east]", 116.496: "[estate]", 116.601: "[hall]", 116.71: "[far]", 116.73: "[]"} {
+		if got := fmt.Sprint(streetGround().HomesOf(Place{Point: at(lon)}, listed)); got != want {
+			t.Errorf("at %v: %s, want %s", lon, got, want)
+		}
 	}
 }

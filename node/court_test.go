@@ -84,6 +84,25 @@ func TestALiaisonIsAskedFirstAndAnswersOnlyTheCourtAndTheDesk(t *testing.T) {
 	})
 }
 
+func TestAMergeKeepsALiaisonsAnswerFromTheVillage(t *testing.T) {
+	inSmallCounty(t, votersAndBox, func(m *mesh) {
+		const answer = "车停在后院"
+		liaison := m.hire(xinzhuang, "联络员", alerts.Grant{Role: "enforcement"})
+		other, _ := m.firstAsked("power-shi", "xinzhuang")
+		id, _ := m.firstAsked("court-fang", "xinzhuang")
+		m.does(post, liaison, id, map[string]any{"kind": "accepted"})
+		m.does(post, liaison, id, map[string]any{"kind": "feedback", "words": answer})
+		m.does(post, "disp-li", id, map[string]any{"kind": "merged", "into": other})
+		m.shownWith(post, m.signIn(post, map[string]any{"person": "disp-li"}), other, answer)
+		for _, reader := range []string{"grid-zhou", "power-shi"} {
+			if seen := m.readAs(reader, "/v1/incidents/"+other); strings.Contains(seen, answer) || !strings.Contains(seen, "开庭传票") {
+				m.t.Errorf("%s reads %s", reader, seen)
+			}
+		}
+		m.keptBy(answer, post, caojiawu)
+	})
+}
+
 func TestAReferralReachesTheTownshipsOwnStaff(t *testing.T) {
 	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		far := m.hire(post, "曹家务的", alerts.Grant{Role: "civil_affairs", Area: "曹家务乡"})

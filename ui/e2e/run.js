@@ -15,7 +15,7 @@ import { testsFor } from './changed.js';
 import { report } from './report.js';
 
 /** These start first, in this order. village, upgrade, health and waiting mostly wait for a station's timers, beside files that compute. */
-const longest = ['village', 'screens', 'team', 'founding', 'office', 'upgrade', 'people', 'redbutton', 'health', 'busy', 'rules', 'waiting', 'start', 'settle', 'department', 'orders', 'correct', 'mobile', 'awake', 'own', 'duty', 'search', 'desk', 'kiosk', 'words', 'alarm', 'resident'];
+const longest = ['village', 'week', 'screens', 'team', 'founding', 'office', 'upgrade', 'people', 'redbutton', 'health', 'busy', 'rules', 'waiting', 'start', 'settle', 'department', 'orders', 'correct', 'mobile', 'awake', 'own', 'duty', 'search', 'desk', 'kiosk', 'words', 'alarm', 'resident'];
 
 /** A file keeps one core busy, except while it waits for an election or a timer. Two more files fill those gaps. */
 const concurrency = Math.min(availableParallelism() + 2, 6);

@@ -33,7 +33,7 @@ func (in Intake) villageOf(b alerts.Raised, from api.StationInfo) (found alerts.
 	}
 	var listed []alerts.ListedStation
 	for _, st := range in.homes() {
-		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Place: st.Place})
+		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Township: st.Township, Place: st.Place})
 	}
 	grid := territory.AreaOf(b.Place)
 	village := territory.VillageAround(grid)
