@@ -173,6 +173,7 @@ var limitSources = map[string]string{
 	"changes of an answer by push, text or key":         "node/internal/bell maxAnswers",
 	"missed calls passed to the desk":                   "node/internal/lifeline missedAtOnce missedEvery",
 	"orders of one alarm that are pushed at once":       "node/internal/push maxOrders",
+	"small incidents that are pushed at once":           "node/internal/push maxRequests maxRequestAge",
 	"push subscriptions at a station":                   "node/notifiers/ntfy MaxStreams maxPerKey",
 	"a text to a group robot":                           "node/notifiers/robot maxText",
 

@@ -29,6 +29,16 @@ func newCount() *Count {
 	}
 }
 
+// homeOf returns the station for which an incident counts. What the desk takes at its counter for a village with a station is
+// that village's.
+func (s *Script) homeOf(m Incident, reporter Player) string {
+	inVillage := slices.ContainsFunc(s.Cast[Kiosk], func(p Player) bool { return p.Station == m.Grid })
+	if inVillage && s.Courses[m.Course].Source == "counter" {
+		return m.Grid
+	}
+	return reporter.Station
+}
+
 // Count adds up what the script says, row by row and step by step.
 func (s *Script) Count() (*Count, error) {
 	out := newCount()
@@ -42,7 +52,7 @@ func (s *Script) Count() (*Count, error) {
 		out.Category[c.Of]++
 		out.Ends[c.Ends]++
 		out.Grid[m.Grid]++
-		out.Station[actions[0].By.Station]++
+		out.Station[s.homeOf(m, actions[0].By)]++
 		out.Supervised += c.Overdue
 		closed, unsatisfied := false, false
 		for _, d := range actions {

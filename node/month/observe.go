@@ -26,7 +26,6 @@ type ObservedIncident struct {
 	} `json:"place"`
 	Timeline []struct {
 		Kind    string         `json:"kind"`
-		Station string         `json:"station"`
 		By      string         `json:"by"`
 		At      time.Time      `json:"at"`
 		Verdict string         `json:"verdict"`
@@ -84,7 +83,7 @@ func (t *Observed) Count() *Count {
 		out.Category[m.Category]++
 		out.Ends[m.Status]++
 		out.Grid[m.Place.Grid]++
-		out.Station[m.Timeline[0].Station]++ // m.Station is its village
+		out.Station[m.Station]++
 		out.Rounds += m.Round
 		out.Supervised += m.supervised()
 		closed := false

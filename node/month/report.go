@@ -54,7 +54,7 @@ func (s *Script) Report() (*Report, error) {
 			continue
 		}
 		rows := []*Figures{out.All}
-		for by, key := range map[string]string{"category": c.Of, "station": actions[0].By.Station} {
+		for by, key := range map[string]string{"category": c.Of, "station": s.homeOf(m, actions[0].By)} {
 			if out.By[by][key] == nil {
 				out.By[by][key] = newFigures()
 			}

@@ -104,8 +104,8 @@ func (l *indexedHistory) heard(device string, in alerts.IncidentID, by time.Time
 }
 
 // onlyEligible checks "least disclosure" on every frame: alarms go only to those whom the wave calls by role and place,
-// incidents only to those concerned, with the fields of their class, and nobody with a public role gets the note of an
-// alert.
+// incidents only to those concerned, with the fields of their class, and nobody with a public role gets the note of
+// somebody else's alert.
 func onlyEligible(l *indexedHistory) (bad []string) {
 	t := (*findings)(&bad)
 	for _, p := range l.Pushes {
@@ -113,7 +113,7 @@ func onlyEligible(l *indexedHistory) (bad []string) {
 		who := l.people[p.Person]
 		inside := has(who, full)
 		settles := l.settles(who, p.Incident)
-		if p.Secret && !inside && !settles {
+		if p.Secret && !inside && !settles && !l.wrote(who, p.Incident) {
 			t.addf("%s (%v) received the note of an alert in a %s frame of %s", p.Device, who.Roles, p.Type, p.Incident)
 		}
 		switch p.Type {

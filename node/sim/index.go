@@ -289,14 +289,19 @@ func (l *indexedHistory) settles(p alerts.Person, in alerts.IncidentID) bool {
 	}
 	raised := e.Event.Body.(*alerts.Raised)
 	inVillage := raised.Place.Point != nil && l.Plan.County.station(p.Home).At.Distance(*raised.Place.Point) <= gridRadius
-	atHome := func(d Action) bool { // a phone may have tried several stations, and a post takes a report for the village of its place
-		return d.raises(in) && (d.Station == p.Home || l.Plan.County.station(d.Station).Predecessor == p.Home || inVillage && l.isTrusted(d.Station))
+	atHome := func(d Action) bool { // a phone may have tried several stations
+		return d.raises(in) && (d.Station == p.Home || l.Plan.County.station(d.Station).Predecessor == p.Home)
 	}
-	if !l.inOwnGrid(p, raised.Place) && !slices.ContainsFunc(l.Actions, atHome) {
+	if !inVillage && !l.inOwnGrid(p, raised.Place) && !slices.ContainsFunc(l.Actions, atHome) {
 		return false
 	}
 	cat := l.Rules.Categories[raised.Category]
 	return has(p, cat.Villagers()) && !slices.ContainsFunc(cat.Asks, func(q alerts.Question) bool { return len(q.Post) > 0 })
+}
+
+// wrote reports whether a person raised the incident. A kiosk is no person.
+func (l *indexedHistory) wrote(p alerts.Person, in alerts.IncidentID) bool {
+	return !p.Has(alerts.KioskRole) && slices.ContainsFunc(l.Actions, func(d Action) bool { return d.Person == p.ID && d.raises(in) })
 }
 
 // assigned reports whether a person was ever sent to an incident.

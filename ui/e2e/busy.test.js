@@ -35,8 +35,8 @@ const spots = ['村东头', '小卖部门口', '大队部后面', '南街', '卫
 /** The desk's own work: category, village, words. */
 const work = [
   ['fraud', 'dongying', '有人冒充客服让老人转账'],
-  ['service', 'hancun', '问低保怎么续办'],
-  ['service', 'nanshi', '老人行动不便，想上门办身份证'],
+  ['other', 'hancun', '问低保怎么续办'],
+  ['other', 'nanshi', '老人行动不便，想上门办身份证'],
   ['other', 'beicaojiawu', '捡到一个钱包'],
   ['public_facility', 'xianrenqiao', '桥栏杆断了一截'],
 ];

@@ -69,9 +69,9 @@ func TestWhoseVillageAReportIs(t *testing.T) {
 		"for one that is only in the list":   {desk, alerts.Place{Point: estate, Words: "3号"}, false, "xinyuan; 鑫苑社区 3号; <nil>"},
 		"her own, without a position":        {atPost, alerts.Place{}, false, "xi; 西村; <nil>"},
 		"her own, in the fields":             {atPost, alerts.Place{Point: &alerts.Point{Lon: 116.452, Lat: 39.32}}, false, "xi; ; <nil>"},
-		"her own, at the neighbours' box":    {atBox, alerts.Place{Point: westEnd}, false, "; ; &{西村 [xi] []}"},
-		"in the second grid":                 {desk, alerts.Place{Point: secondGrid}, false, "xintun; ; &{二网格 [xintun] [ma]}"},
-		"in a street of the second grid":     {kiosk, alerts.Place{Words: "东街"}, false, "; 东街; &{二网格 [xintun] [ma]}"},
+		"her own, at the neighbours' box":    {atBox, alerts.Place{Point: westEnd}, false, "; ; &{西村 [xi] [] false}"},
+		"in the second grid":                 {desk, alerts.Place{Point: secondGrid}, false, "xintun; ; &{二网格 [xintun] [ma] false}"},
+		"in a street of the second grid":     {kiosk, alerts.Place{Words: "东街"}, false, "; 东街; &{二网格 [xintun] [ma] false}"},
 		"a call that names the village":      {desk, alerts.Place{Point: xintun.Place}, false, "xintun; ; <nil>"},
 		"somewhere in the village":           {kiosk, alerts.Place{}, false, "; 辛屯站; <nil>"},
 		"beside an older station":            {kiosk, alerts.Place{Words: "东街"}, true, "; 东街; <nil>"},
@@ -90,7 +90,7 @@ func TestWhoseVillageAReportIs(t *testing.T) {
 
 	s, lamp := &townStation{}, &alerts.Incident{Station: xintun.ID, Raised: alerts.Raised{Category: "lamp", Place: *atDoor}}
 	New(s, atNoon).Corrected(t.Context(), lamp, "c", &alerts.Corrected{Place: &alerts.Place{Point: westEnd}})
-	if got := fmt.Sprint(s.found); got != "&{西村 [xi] []}" {
+	if got := fmt.Sprint(s.found); got != "&{西村 [xi] [] false}" {
 		t.Errorf("after a correction: %s", got)
 	}
 }
