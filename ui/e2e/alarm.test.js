@@ -105,17 +105,17 @@ inCounty(stations, (here) => {
     await beginShift(patrol);
     await dispatch.getByRole('button', { name: /接警/ }).click();
     const form = dispatch.getByRole('dialog');
-    await form.getByLabel(/^类别/).selectOption({ label: '公共设施' });
+    await form.getByLabel(/^类别/).selectOption({ label: '电信诈骗' });
     await sayWhere(form, '辛屯村');
     await form.getByRole('button', { name: '提交' }).click();
-    const row = dispatch.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /公共设施/ });
+    const row = dispatch.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /骗子|诈骗/ });
     await row.click();
     await send(dispatch, '马军');
 
     await patrol.waitForFunction(() => document.documentElement.dataset.tone === 'assigned');
-    await patrol.getByRole('alertdialog', { name: /公共设施/ }).getByRole('button', { name: '先看看' }).click();
+    await patrol.getByRole('alertdialog', { name: /骗子|诈骗/ }).getByRole('button', { name: '先看看' }).click();
     await patrol.getByRole('button', { name: '返回' }).click();
-    const mine = matter(patrol, /公共设施/);
+    const mine = matter(patrol, /骗子|诈骗/);
     await mine.getByText('派您去').waitFor();
     await shot(patrol, 'patrol-assigned');
     await mine.click();

@@ -1,6 +1,7 @@
 import { untrack } from 'svelte';
 import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted, Unrung, UnrungRequest, UnrungResponse } from '../../lib/api/api';
 import { Problem, type Client } from '../../lib/api/client';
+import { withVillage } from '../../lib/geo/gridat';
 import { newID } from '../../lib/browser/ids';
 import { markAmong, nameKey } from '../../words/people';
 import { learnRoles, roleWords } from '../../words/roles.svelte';
@@ -76,8 +77,9 @@ export class Registry {
     learnRoles(rules.roles);
     const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');
     const townships = (territory.townships ?? []).map(({ id, name }) => ({ id, name: name.zh }));
+    const grids = territory.grids.map((g) => ({ id: g.id, name: withVillage(g) }));
     const areas = new Map<string, { id: string; name: string }>();
-    for (const { id, name } of [...townships, ...outlines, ...territory.grids]) if (!areas.has(id)) areas.set(id, { id, name });
+    for (const { id, name } of [...townships, ...outlines, ...grids]) if (!areas.has(id)) areas.set(id, { id, name });
     [this.areas, this.territory] = [[...areas.values()], territory];
   }
 

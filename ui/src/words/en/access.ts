@@ -79,6 +79,7 @@ export const enAccess: Record<keyof typeof zhAccess, string> = {
   'access.what.export-stations': 'List of villages and stations',
   'access.what.history': 'List of incidents',
   'access.what.figures': 'Figures',
+  'access.what.ledger': 'Their own work ledger',
   'access.what.month': 'The monthly report',
   'access.what.coverage': 'Coverage of stations',
   'access.what.test': 'Result of a communication test',

@@ -78,6 +78,7 @@ export const zhAccess = {
   'access.what.export-stations': '村和站点名单',
   'access.what.history': '警情列表',
   'access.what.figures': '统计表',
+  'access.what.ledger': '本人的工作台账',
   'access.what.month': '月报表',
   'access.what.coverage': '站点覆盖表',
   'access.what.test': '通信测试结果',
