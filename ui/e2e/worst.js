@@ -37,7 +37,7 @@ const work = [
   ['fraud', 'nancaojiawu', '刷单被骗了三千', 'disp-zhao', 'accepted'],
 ];
 const routine = [
-  ['service', '问低保怎么续办'],
+  ['other', '问低保怎么续办'],
   ['other', '捡到一个钱包'],
 ];
 const small = [
