@@ -95,7 +95,7 @@ func TestAnAuxiliaryOfficersVisitClosesOnceEveryStationIsUpgraded(t *testing.T) 
 
 func TestARoundThatNamesNobodyIsAskedOfTheWholeVillage(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		hamlet := alerts.ListedStation{ID: "hamlet", Name: "后街", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.502, Lat: 39.32}}
+		hamlet := alerts.ListedStation{ID: "hamlet", Name: "辛屯村后街", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.502, Lat: 39.32}}
 		s, look := withRound(t, alerts.Round{Grid: "xinzhuang"}, 0, hamlet)
 		look()
 		look()
