@@ -7,9 +7,11 @@ export CGO_ENABLED = 0
 export GOFLAGS := $(shell go env GOFLAGS) -trimpath
 # What git knows or would add: gofmt walks into node_modules otherwise.
 GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
+# Other people's programs that the tests run.
+PEERS       = mosquitto rsyslogd sipp kamailio baresip
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui pictures test changed browser firefox mosquitto rsyslogd check package install fuzz bench sim month scale chaos nat county boxes examples chaos-program mutants clean
+.PHONY: help run build ui pictures test changed browser firefox $(PEERS) check package install fuzz bench sim month scale chaos nat county boxes examples chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -36,16 +38,16 @@ ui/node_modules/.package-lock.json: ui/package-lock.json
 IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/dev/shm"}')
 # make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in bin/go-tests.json.
 # nopages leaves screens and manual out of the stations, so that a change there does not void go's cached results.
-GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 HIVE_TEST_NEEDS_RSYSLOG=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 40m
+GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 HIVE_TEST_NEEDS_RSYSLOG=1 HIVE_TEST_NEEDS_SIP=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 40m
 # The longest packages start first.
-test: build browser firefox mosquitto rsyslogd $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
+test: build browser firefox $(PEERS) $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
 	$(GO_TEST) ./node ./cmd/hive ./cluster/record ./...
 	cd ui && npm run --silent test
 	cd ui && $(IN_MEMORY) npm run --silent e2e
 
 SINCE ?= HEAD
 CHANGED = { git diff --name-only --no-renames $(SINCE) --; git ls-files -o --exclude-standard; }
-changed: ui/node_modules/.package-lock.json mosquitto rsyslogd $(GOTESTSUM) ## while you work: the tests that can be affected by what changed since the last commit, or since SINCE=main
+changed: ui/node_modules/.package-lock.json $(PEERS) $(GOTESTSUM) ## while you work: the tests that can be affected by what changed since the last commit, or since SINCE=main
 	@set -ef; files="$$($(CHANGED))"; \
 	[ -n "$$files" ] || { echo "nothing has changed since $(SINCE); name an earlier commit with SINCE="; exit; }; \
 	tests="$$(echo "$$files" | go run ./cmd/tiers tests)"; \
@@ -78,19 +80,23 @@ oathtool:
 	if [ "$$(id -u)" != 0 ]; then echo "the tests of the second factor need: apt-get install oathtool" >&2; exit 1; fi; \
 	apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends oathtool >/dev/null
 
-# Debian's MQTT broker for the tests of inputs, and its syslog server for those of the log of access. Each is taken out of its packages,
-# with the libraries that a small system lacks, since installing it starts a server. The tests look in bin, then on the PATH.
+# Debian's MQTT broker for the tests of inputs, its syslog server for those of the log of access, and three SIP programs for those of
+# the telephone line. Each is taken out of its packages, with the libraries that a small system lacks, since installing it may start a
+# server. The tests look in bin, then on the PATH.
+INSTALLED = PATH="$$PATH:/usr/sbin" command -v $@
 mosquitto: DEBS = mosquitto
-mosquitto: INSTALLED = PATH="$$PATH:/usr/sbin" command -v mosquitto
 rsyslogd: DEBS = rsyslog rsyslog-gnutls
 rsyslogd: INSTALLED = ls /usr/lib/*/rsyslog/lmnsd_gtls.so
-mosquitto rsyslogd:
+sipp: DEBS = sip-tester
+kamailio: DEBS = kamailio
+baresip: DEBS = baresip-core
+$(PEERS):
 	@if [ -x bin/$@/$@ ] || $(INSTALLED) >/dev/null 2>&1; then exit 0; fi; \
 	if [ "$$(id -u)" != 0 ]; then echo "the tests need $@: apt-get install $(DEBS)" >&2; exit 1; fi; \
 	set -e; apt-get update -qq; rm -rf bin/$@; mkdir -p bin/$@; cd bin/$@; \
 	apt-get download -qq -o APT::Sandbox::User=root $$(apt-get install -s --reinstall --no-install-recommends $(DEBS) | awk '$$1 == "Inst" {print $$2}'); \
 	for deb in *.deb; do dpkg-deb -x $$deb .; rm $$deb; done; \
-	printf '%s\n' '#!/bin/sh' 'at=$$(dirname "$$0")' 'LD_LIBRARY_PATH=$$(printf %s: "$$at"/usr/lib/*-linux-* "$$at"/lib/*-linux-*)$$at exec "$$at/usr/sbin/$@" "$$@"' >$@; \
+	printf '%s\n' '#!/bin/sh' 'at=$$(dirname "$$0")' 'LD_LIBRARY_PATH=$$(printf %s: "$$at"/usr/lib/*-linux-* "$$at"/usr/lib/*-linux-*/$@ "$$at"/lib/*-linux-*)$$at exec "$$at"/usr/*bin/$@ "$$@"' >$@; \
 	chmod +x $@
 
 check: ui ## what a contributor runs before a commit: format, vet, staticcheck, types, lint, and that imports and planted bugs fit
