@@ -97,7 +97,8 @@ var allowedImports = map[string][]string{
 
 	"node/internal/unpaired": {"alerts", "cluster/trust"},
 
-	"node/notifiers/speaker": {"alerts"},
+	"node/notifiers/speaker": {"alerts", "node/internal/speech"},
+	"node/internal/speech":   {},
 
 	"node/internal/roomtest": {"alerts", "cluster", "cluster/disk", "cluster/documents", "cluster/gossip", "cluster/media", "cluster/pending",
 		"cluster/record", "cluster/trust", "cluster/wire", "node/internal/config", "node/internal/monitor"},

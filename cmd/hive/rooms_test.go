@@ -67,7 +67,7 @@ var belowRooms = []string{
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
 	"node/internal/acme", "node/internal/geofile", "node/internal/losses", "node/internal/phones", "node/internal/submit/intake",
 	"node/internal/accessline", "node/internal/agreed", "node/internal/villages", "node/internal/rounds",
-	"node/internal/territoryfile", "node/internal/yamledit",
+	"node/internal/territoryfile", "node/internal/yamledit", "node/internal/speech",
 	"node/internal/inputs/signal", "node/internal/inputs/plainhttp", "node/internal/inputs/mqtt",
 	"node/notifiers/speaker",
 }

@@ -16,10 +16,10 @@ const (
 	PhraseRecorded PhraseState = "recorded"
 	PhraseNotHere  PhraseState = "not_here" // this station has not fetched the file, or it is lost
 	PhraseRenamed  PhraseState = "renamed"  // recorded under another name, and so not said
-	PhraseUnused   PhraseState = "unused"   // its category or area is gone, or no longer sounds a loudspeaker
+	PhraseUnused   PhraseState = "unused"   // its category or area is gone, or is no longer said
 )
 
-// PhraseView is a phrase that loudspeakers say once it is recorded.
+// PhraseView is a phrase that loudspeakers or calls say once it is recorded.
 type PhraseView struct {
 	ID     alerts.PhraseID `json:"id"`
 	Part   string          `json:"part" enum:"category,place,closing"`
@@ -27,6 +27,8 @@ type PhraseView struct {
 	Within string          `json:"within,omitempty" doc:"name of the township in which a village lies"`
 	State  PhraseState     `json:"state" enum:"missing,waiting,recorded,not_here,renamed,unused" doc:"waiting: a change is not on the record yet; not_here: this station lacks the file; renamed and unused recordings are not said"`
 	SHA256 *alerts.Hash    `json:"sha256,omitempty" doc:"of its recording"`
+	Word   string          `json:"word,omitempty" enum:"police,keys,end,drill,support,said_fine,noted,help_heard" doc:"which of the calls' own phrases this is; it then names no category, although its part says so"`
+	Needed bool            `json:"needed,omitempty" doc:"no telephone line is used without it"`
 }
 
 // PhraseList is the response of GET /v1/phrases.
@@ -34,6 +36,7 @@ type PhraseList struct {
 	Phrases []PhraseView       `json:"phrases"`
 	Seconds int                `json:"seconds" doc:"maximum length of a recording"`
 	Older   []alerts.StationID `json:"older,omitempty" doc:"stations that must be upgraded before anything can be recorded"`
+	Calls   []PhraseView       `json:"calls,omitempty" doc:"further phrases that only a telephone line says"`
 }
 
 // Errors about phrases.

@@ -49,7 +49,7 @@ func (s *phraseServer) routes(r *router) {
 	hear := withDoc(get(one, "get-phrase", "Get a phrase's recording", "county"), who+"A WAV file.")
 	sample := withDoc(get("/v1/announcement", "get-announcement", "Get a sample announcement", "county"),
 		who+"The WAV file that a loudspeaker plays for such an alarm; only tones if the category is not recorded. No loudspeaker sounds.")
-	add(r, signedIn, withDoc(get(phrasesPath, "list-phrases", "List what loudspeakers say", "county"), who+"Recorded or not."), s.list)
+	add(r, signedIn, withDoc(get(phrasesPath, "list-phrases", "List what loudspeakers and calls say", "county"), who+"Recorded or not."), s.list)
 	add(r, signedIn, record, s.record)
 	add(r, signedIn, remove, s.remove)
 	add(r, signedIn, hear, s.recording)

@@ -121,9 +121,9 @@ func describeInput(b *alerts.InputSet) alerts.Text {
 func describePhrase(b *alerts.PhraseSet) alerts.Text {
 	name := alerts.Text{Zh: cmp.Or(b.Name, "结束语"), En: cmp.Or(b.Name, "the closing words")}
 	if b.SHA256.IsZero() {
-		return alerts.Textf("大喇叭：删除录音“%s”", "loudspeaker: the recording of %s was removed", name)
+		return alerts.Textf("喇叭和电话：删除录音“%s”", "recordings: the recording of %s was removed", name)
 	}
-	return alerts.Textf("大喇叭：录了“%s”", "loudspeaker: %s was recorded", name)
+	return alerts.Textf("喇叭和电话：录了“%s”", "recordings: %s was recorded", name)
 }
 
 var maintenanceActions = map[alerts.MaintenanceAction]alerts.Text{

@@ -38,6 +38,7 @@ func (l *Library) run(ctx context.Context) {
 	var tried attempts
 	var nextCheck time.Time
 	for {
+		l.loadWords() // fetching may take minutes
 		l.deleteFormer()
 		verify := !time.Now().Before(nextCheck)
 		if verify {
@@ -47,6 +48,7 @@ func (l *Library) run(ctx context.Context) {
 		if l.fetch(ctx, l.missing(verify), &tried); len(tried.failures) > 0 {
 			wait = min(wait, time.Until(tried.next))
 		}
+		l.loadWords()
 		l.lacking.Store(int64(len(tried.failures)))
 		select {
 		case <-ctx.Done():

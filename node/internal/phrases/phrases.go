@@ -1,5 +1,5 @@
-// Package phrases keeps the recordings from which loudspeakers say what has happened and where. It takes them from admins,
-// fetches those that this station needs, and chooses the ones for an alarm. It never decides when a loudspeaker sounds.
+// Package phrases keeps the recordings from which loudspeakers and calls say what has happened and where. It takes them from admins,
+// fetches those that this station needs, and chooses the ones for an alarm. It never decides when they are played.
 //
 // The rule not to break: an alarm never waits for a recording. What is not on this station's disk is left out.
 package phrases
@@ -53,11 +53,17 @@ type Library struct {
 
 	// changing keeps a file that an admin has just stored from being deleted before an event names it.
 	changing sync.Mutex
+
+	words atomic.Pointer[map[Word]loadedWord] // replaced by run
+
+	caching  sync.Mutex // never held while the disk is read
+	readings map[alerts.Hash]*reading
 }
 
 // New returns a library that fetches nothing before Start.
 func New(cfg Config) *Library {
-	l := &Library{cfg: cfg, log: cfg.Monitor.Log(), wake: make(chan struct{}, 1)}
+	l := &Library{cfg: cfg, log: cfg.Monitor.Log(), wake: make(chan struct{}, 1), readings: map[alerts.Hash]*reading{}}
+	l.words.Store(&map[Word]loadedWord{})
 	cfg.County.OnChange(l.DirectoryChanged) // rules and territory say which phrases are needed
 	cfg.Monitor.Warn(l.warnings)
 	return l
@@ -116,14 +122,19 @@ func (l *Library) choose(category string, place alerts.Place) (out [][]byte) {
 	if c := l.cfg.County.Rules().Categories[category]; !announced(c) || !say(categoryPhrase(category, c)) {
 		return nil
 	}
+	l.sayPlace(place, say)
+	say(closingPhrase)
+	return out
+}
+
+// sayPlace offers say the village and then the township, until it has said one.
+func (l *Library) sayPlace(place alerts.Place, say func(phrase) bool) {
 	t := l.cfg.County.Territory()
 	for _, a := range t.Enclosing(t.AreaOf(place)) {
 		if named(t, a) && say(placePhrase(a)) {
-			break
+			return
 		}
 	}
-	say(closingPhrase)
-	return out
 }
 
 // read returns the file of a recording, or false if it is not on this station's disk.

@@ -60,7 +60,12 @@ func (l *Library) List() api.PhraseList {
 		case !l.cfg.Peer.Phrases().Has(r.SHA256):
 			v.State = api.PhraseNotHere
 		}
-		out.Phrases = append(out.Phrases, v)
+		if p.callsOnly {
+			v.Word, v.Needed = string(p.word), slices.Contains(neededWords, p.word)
+			out.Calls = append(out.Calls, v)
+		} else {
+			out.Phrases = append(out.Phrases, v)
+		}
 	}
 	return out
 }
@@ -111,10 +116,11 @@ func (l *Library) Record(ctx context.Context, by alerts.Subject, id alerts.Phras
 // Remove removes the recording of a phrase. Errors: api.ErrNoRecording, *api.OlderStationsError, and those of a decision.
 func (l *Library) Remove(ctx context.Context, by alerts.Subject, id alerts.PhraseID) (api.Submitted, error) {
 	waiting := l.pendingFor(id)
-	if _, recorded := l.cfg.Peer.Directory().Recording(id); !recorded && len(waiting) == 0 {
+	r, recorded := l.cfg.Peer.Directory().Recording(id)
+	if !recorded && len(waiting) == 0 {
 		return api.Submitted{}, api.ErrNoRecording
 	}
-	return l.change(ctx, by, &alerts.PhraseSet{Phrase: id}, nil)
+	return l.change(ctx, by, &alerts.PhraseSet{Phrase: id, Name: r.Name}, nil)
 }
 
 // change stores the file, if there is one, and submits the event.

@@ -12,17 +12,20 @@ import (
 // away hear the township.
 const maxNear = 10_000
 
-// phrase is something that a loudspeaker may have to say.
+// phrase is something that a loudspeaker or a call may have to say.
 type phrase struct {
 	id   alerts.PhraseID
 	name string
 	area *alerts.Area // nil: it is no place
+	word Word         // "": it is none
+
+	callsOnly bool // no loudspeaker says it
 }
 
 var closingPhrase = phrase{id: alerts.ClosingPhrase}
 
 func categoryPhrase(id string, c alerts.Category) phrase {
-	return phrase{id: alerts.CategoryPhrase(id), name: c.Name.Zh}
+	return phrase{id: alerts.CategoryPhrase(id), name: c.Name.Zh, callsOnly: !announced(c)}
 }
 
 func placePhrase(a *alerts.Area) phrase {
@@ -35,9 +38,12 @@ func (p phrase) recording(d *alerts.Directory) (alerts.Recording, bool) {
 	return r, ok && r.Name == p.name
 }
 
-// announced reports whether alarms of a category can sound a loudspeaker. Its grade does not matter: a desk may raise that.
+// called reports whether calls name a category. Its grade does not matter: a desk may raise that.
+func called(c alerts.Category) bool { return len(c.Rings) > 0 && !c.PoliceOnly() && !c.Test }
+
+// announced reports whether alarms of a category can also sound a loudspeaker.
 func announced(c alerts.Category) bool {
-	return len(c.Rings) > 0 && slices.Contains(c.Wakes, alerts.KioskRole) && !c.PoliceOnly() && !c.Test
+	return called(c) && slices.Contains(c.Wakes, alerts.KioskRole)
 }
 
 // named reports whether loudspeakers name an area. A grid outside any village counts as a village.
@@ -48,12 +54,12 @@ func named(t *alerts.Territory, a *alerts.Area) bool {
 	return a.Kind == alerts.AreaVillage || a.Kind == alerts.AreaTownship
 }
 
-// script returns all phrases worth recording: the categories, the most serious first, the closing phrase, and the places.
+// script returns all phrases worth recording: the categories, the most serious first, the closing phrase, the places and the words.
 func script(r *alerts.Rules, t *alerts.Territory) (out []phrase) {
 	for _, id := range slices.SortedFunc(maps.Keys(r.Categories), func(a, b string) int {
 		return cmp.Or(cmp.Compare(r.Categories[a].Grade, r.Categories[b].Grade), cmp.Compare(a, b))
 	}) {
-		if c := r.Categories[id]; announced(c) {
+		if c := r.Categories[id]; called(c) {
 			out = append(out, categoryPhrase(id, c))
 		}
 	}
@@ -63,10 +69,13 @@ func script(r *alerts.Rules, t *alerts.Territory) (out []phrase) {
 			out = append(out, placePhrase(a))
 		}
 	}
+	for _, w := range allWords {
+		out = append(out, w.phrase())
+	}
 	return out
 }
 
-// scriptAt returns the script without the villages whose alarms do not call a station at that place; nil: it is unknown.
+// scriptAt returns a loudspeaker's script without the villages whose alarms do not call a station at that place; nil: it is unknown.
 func scriptAt(r *alerts.Rules, t *alerts.Territory, station *alerts.Point) []phrase {
 	near := 0.0
 	for _, c := range r.Categories {
@@ -86,6 +95,7 @@ func scriptAt(r *alerts.Rules, t *alerts.Territory, station *alerts.Point) []phr
 		}
 	}
 	return slices.DeleteFunc(script(r, t), func(p phrase) bool {
-		return p.area != nil && p.area.Kind != alerts.AreaTownship && placed[p.area.ID] && !needed[p.area.ID]
+		village := p.area != nil && p.area.Kind != alerts.AreaTownship
+		return p.callsOnly || village && placed[p.area.ID] && !needed[p.area.ID]
 	})
 }

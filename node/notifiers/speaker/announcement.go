@@ -3,6 +3,8 @@ package speaker
 import (
 	"math"
 	"time"
+
+	"hivemesh/node/internal/speech"
 )
 
 // The tone alternates between two notes, as on the screens.
@@ -25,20 +27,8 @@ const (
 	shortSentence = 8 * time.Second
 )
 
-// Levelling. Phrases are recorded on different days, at different distances from the microphone.
-const (
-	// frameLength is the time over which loudness is measured: less than a syllable.
-	frameLength = 20 * time.Millisecond
-	// pauseBelow is the share of the loudest frame's amplitude below which a frame is a pause: 26 dB less.
-	pauseBelow = 0.05
-	// silenceBelow is the amplitude (RMS) that a phrase must reach somewhere, -60 dB of full scale. Amplifying less
-	// than that would only play the microphone's noise.
-	silenceBelow = 0.001 * math.MaxInt16
-	// speechLevel is the amplitude (RMS) of speech as it is played. It leaves 12 dB for the peaks.
-	speechLevel = 0.25 * math.MaxInt16
-	// edgeFrames are kept before and after the speech, for soft consonants.
-	edgeFrames = 6
-)
+// speechLevel is the amplitude (RMS) of speech as it is played. It leaves 12 dB for the peaks.
+const speechLevel = 0.25 * math.MaxInt16
 
 // Announcement returns the WAV file that Play plays: 16,000 samples a second, 16 bits, one channel. Each phrase is a
 // WAV file as stations store voice. Without a phrase that has sound, the file holds eight seconds of tones. Otherwise
@@ -46,16 +36,16 @@ const (
 func Announcement(phrases ...[]byte) []byte { return writeWAV(announce(phrases)) }
 
 // Audible reports whether an announcement would include the phrase: it can be read, and it is not silent.
-func Audible(phrase []byte) bool { return len(levelled(readWAV(phrase))) > 0 }
+func Audible(phrase []byte) bool { return len(levelled(phrase)) > 0 }
 
 func announce(phrases [][]byte) []int16 {
 	var sentence []int16
 	for _, p := range phrases {
-		speech := levelled(readWAV(p))
-		if len(speech) > 0 && len(sentence) > 0 {
+		said := levelled(p)
+		if len(said) > 0 && len(sentence) > 0 {
 			sentence = append(sentence, pause(phrasePause)...)
 		}
-		sentence = append(sentence, speech...)
+		sentence = append(sentence, said...)
 	}
 	if len(sentence) == 0 {
 		return tone(toneAlone)
@@ -87,38 +77,6 @@ func tone(length time.Duration) []int16 {
 	return out
 }
 
-// levelled returns the speech at speechLevel, without the silence before and after it; nil if there is no speech.
-func levelled(sound []float64) []int16 {
-	frame := samplesIn(frameLength)
-	amplitudes, loudest := make([]float64, len(sound)/frame), 0.0
-	for k := range amplitudes {
-		amplitudes[k] = amplitude(sound[k*frame : (k+1)*frame])
-		loudest = max(loudest, amplitudes[k])
-	}
-	if loudest < silenceBelow {
-		return nil
-	}
-	first, last := len(amplitudes), 0
-	var spoken []float64
-	for k, a := range amplitudes {
-		if a >= pauseBelow*loudest {
-			first, last, spoken = min(first, k), k, append(spoken, a)
-		}
-	}
-	gain := speechLevel / amplitude(spoken)
-	sound = sound[max(0, first-edgeFrames)*frame : min(len(sound), (last+1+edgeFrames)*frame)]
-	out := make([]int16, len(sound))
-	for k, s := range sound {
-		out[k] = int16(math.MaxInt16 * math.Tanh(gain*s/math.MaxInt16)) // rounds the peaks off instead of clipping them
-	}
-	return out
-}
-
-// amplitude returns the root mean square.
-func amplitude(samples []float64) float64 {
-	sum := 0.0
-	for _, s := range samples {
-		sum += s * s
-	}
-	return math.Sqrt(sum / float64(len(samples)))
+func levelled(phrase []byte) []int16 {
+	return speech.Levelled(readWAV(phrase), sampleRate, speechLevel)
 }

@@ -13,16 +13,21 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"hivemesh/node/internal/speech"
 )
+
+// frameLength is how closely the tests listen.
+const frameLength = 20 * time.Millisecond
 
 // hum returns a stored phrase: one note with a second of silence on either side, all shifted by offset.
 func hum(hertz, peak, offset float64, length time.Duration) []byte {
-	n := int(length.Seconds() * storedRate)
-	b := header(storedRate, n+2*storedRate)
-	for k := -storedRate; k < n+storedRate; k++ {
+	n := int(length.Seconds() * speech.Rate)
+	b := speech.Header(speech.Rate, n+2*speech.Rate)
+	for k := -speech.Rate; k < n+speech.Rate; k++ {
 		s := offset
 		if k >= 0 && k < n {
-			s += peak * math.Sin(2*math.Pi*hertz*float64(k)/storedRate)
+			s += peak * math.Sin(2*math.Pi*hertz*float64(k)/speech.Rate)
 		}
 		b = binary.LittleEndian.AppendUint16(b, uint16(int16(s)))
 	}
@@ -51,7 +56,7 @@ func listen(samples []int16) (heard []sound) {
 				}
 			}
 			length := lengthOf(len(stretch))
-			heard = append(heard, sound{10 * int(math.Round(waves/length.Seconds()/10)), length, amplitude(stretch)})
+			heard = append(heard, sound{10 * int(math.Round(waves/length.Seconds()/10)), length, speech.Amplitude(stretch)})
 			stretch = nil
 		}
 	}
@@ -122,7 +127,7 @@ func TestTheCommandGetsTheAnnouncement(t *testing.T) {
 
 func FuzzAnnouncement(f *testing.F) {
 	f.Add(hum(300, 9000, 0, frameLength))
-	f.Add(header(storedRate, 0))
+	f.Add(speech.Header(speech.Rate, 0))
 	tones := Announcement()
 	f.Fuzz(func(t *testing.T, phrase []byte) {
 		if said := !bytes.Equal(Announcement(phrase), tones); said != Audible(phrase) {
