@@ -1,4 +1,4 @@
-// An admin records what loudspeakers say, listens to it, replaces it and removes it.
+// An admin records what loudspeakers and calls say, listens to it, replaces it and removes it.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
@@ -26,7 +26,7 @@ test('a phrase is recorded, heard, replaced and removed', { timeout: 300_000 }, 
   const rows = page.getByRole('region', { name: '要录的话' }).getByRole('listitem');
   const fire = rows.filter({ hasText: '火情' });
   const present = page.getByRole('group', { name: '现在的录音' });
-  await button('大喇叭').click();
+  await button('喇叭和电话').click();
 
   await fire.getByText('没录').click();
   await button('说一段话').click();
@@ -48,6 +48,20 @@ test('a phrase is recorded, heard, replaced and removed', { timeout: 300_000 }, 
   await button('删除录音').click();
   await button('确定').click();
   await fire.getByText('没录').waitFor();
+
+  const keys = rows.filter({ hasText: '按键提示' });
+  assert.equal(await keys.count(), 0, 'a county without a line is not asked for its words');
+  await page.getByRole('radio', { name: '电话线路' }).check();
+  await keys.getByText('没录').click();
+  await page.getByRole('heading', { name: '能去请按 1，去不了请按 2。' }).waitFor();
+  await button('说一段话').click();
+  await page.getByRole('button', { name: /说完了 [2-7] 秒/ }).click();
+  await button('用这段录音').click();
+  await present.getByText(/^[1-7] 秒$/).waitFor();
+  await button('下一句没录的').click();
+  await page.getByRole('heading', { name: /^这一起不用去了/ }).waitFor();
+  await shot(page, 'admin-line-words');
+  assert.deepEqual(await violations(page), []);
 
   await page.getByRole('searchbox', { name: /^找事由/ }).fill('曹家务乡 仙人');
   assert.deepEqual(await rows.locator('strong').allTextContents(), ['在仙人桥村']);

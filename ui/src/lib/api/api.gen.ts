@@ -6710,6 +6710,10 @@ export interface PhotoResponse {
 }
 export interface PhraseList {
   /**
+   * further phrases that only a telephone line says
+   */
+  calls?: PhraseView[];
+  /**
    * stations that must be upgraded before anything can be recorded
    */
   older?: string[];
@@ -6725,6 +6729,10 @@ export interface PhraseView {
    * of the category or area, in Chinese; empty for the closing phrase
    */
   name: string;
+  /**
+   * no telephone line is used without it
+   */
+  needed?: boolean;
   part: 'category' | 'place' | 'closing';
   /**
    * of its recording
@@ -6738,6 +6746,10 @@ export interface PhraseView {
    * name of the township in which a village lies
    */
   within?: string;
+  /**
+   * which of the calls' own phrases this is; it then names no category, although its part says so
+   */
+  word?: 'police' | 'keys' | 'end' | 'drill' | 'support' | 'said_fine' | 'noted' | 'help_heard';
 }
 export interface PlaceStationRequest {
   cell: string;

@@ -9,10 +9,11 @@
   import { nextLacking, pathOf, samplePath, wordsOf } from './script';
 
   // One phrase: listen to it, record it, remove it.
-  const { client, phrase, all, seconds, changed, choose }: {
+  const { client, phrase, all, forLine, seconds, changed, choose }: {
     client: Client;
     phrase: Phrase;
     all: Phrase[];
+    forLine: boolean;
     seconds: number;
     changed: () => Promise<void>;
     choose: (id?: string) => void;
@@ -25,7 +26,7 @@
   // Derived, so that a reloaded list does not fetch the same sounds again.
   const path = $derived(pathOf(phrase));
   const recording = $derived(phrase.state === 'not_here' || phrase.state === 'waiting' ? undefined : phrase.sha256);
-  const sample = $derived(samplePath(all, phrase));
+  const sample = $derived(forLine ? '' : samplePath(all, phrase));
   const next = $derived(nextLacking(all, phrase));
 
   async function change(send: () => Promise<unknown>): Promise<void> {
@@ -44,6 +45,7 @@
 <div class="card">
   {#if phrase.state !== 'unused'}<p class="quiet">{say('speaker.say', { n: seconds })}</p>{/if}
   <h2>{wordsOf(phrase)}</h2>
+  {#if phrase.word}<p>{say(`speaker.use.${phrase.word}`)}</p>{/if}
   <p role="status">{say(`speaker.state.${phrase.state}`)}</p>
   {#if recording}
     {#key recording}
@@ -68,6 +70,7 @@
 {#if removing}
   <Confirm title={say('speaker.remove')} agree={() => change(() => client.drop(path))} close={() => (removing = false)}>
     <p>{say('speaker.remove.means')}</p>
+    {#if phrase.word}<p>{say(`speaker.use.${phrase.word}`)}</p>{/if}
   </Confirm>
 {/if}
 

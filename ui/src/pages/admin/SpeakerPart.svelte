@@ -6,21 +6,21 @@
   import { say } from '../../words/words.svelte';
   import PhraseSheet from './PhraseSheet.svelte';
   import Rows from './Rows.svelte';
-  import { lacks, matching, wordsOf } from './script';
+  import { groupOf, groups, lacks, matching, scriptOf, titleOf } from './script';
 
-  // Lists the phrases that loudspeakers say, and which of them are still to be recorded.
+  // Lists the phrases that loudspeakers or calls say, and which of them are still to be recorded.
   const { client }: { client: Client } = $props();
 
   /** How often the list is read again while a change waits for the record, in ms. */
   const checkEvery = 1_000;
-  const parts = ['category', 'closing', 'place'] as const;
 
   let list = $state.raw<Phrases>();
   let trouble = $state('');
   let search = $state('');
   let onlyLacking = $state(false);
+  let forLine = $state(false);
   let chosenID = $state<string>();
-  const all = $derived(list?.phrases ?? []);
+  const all = $derived(list ? scriptOf(list, forLine) : []);
   const shown = $derived(matching(all, search, onlyLacking));
   const chosen = $derived(all.find((p) => p.id === chosenID));
 
@@ -45,16 +45,20 @@
 {#if list?.older?.length}<p role="alert" class="notice">{say('speaker.older', { stations: list.older.join(', ') })}</p>{/if}
 <main class="columns" aria-busy={!list} class:open={chosen}>
   <section class="list" aria-label={say('speaker.list')}>
-    <p class="quiet">{say('speaker.how')}</p>
+    <div class="uses" role="radiogroup" aria-label={say('speaker.for')}>
+      <label><input type="radio" name="use" value={false} bind:group={forLine} /> {say('speaker.for.loudspeaker')}</label>
+      <label><input type="radio" name="use" value={true} bind:group={forLine} /> {say('speaker.for.line')}</label>
+    </div>
+    <p class="quiet">{say(forLine ? 'speaker.how.line' : 'speaker.how')}</p>
     <input type="search" aria-label={say('speaker.search')} placeholder={say('speaker.search')} bind:value={search} />
     <label><input type="checkbox" bind:checked={onlyLacking} /> {say('speaker.lacking', { n: all.filter(lacks).length })}</label>
-    {#each parts as part (part)}
-      {@const phrases = shown.filter((p) => p.part === part)}
+    {#each groups as group (group)}
+      {@const phrases = shown.filter((p) => groupOf(p) === group)}
       {#if phrases.length}
-        <h2>{say(`speaker.part.${part}`)}</h2>
+        <h2>{say(`speaker.part.${group}`)}</h2>
         <Rows all={phrases} chosen={chosenID} choose={(id) => (chosenID = id)}>
           {#snippet row(p)}
-            <span><strong>{wordsOf(p)}</strong> <span class="quiet">{p.within}</span></span>
+            <span><strong>{titleOf(p)}</strong> <span class="quiet">{p.within}</span></span>
             <span class="state" class:quiet={p.state !== 'recorded'} class:done={p.state === 'recorded'}>{say(`speaker.state.${p.state}`)}</span>
           {/snippet}
         </Rows>
@@ -64,7 +68,7 @@
   </section>
   <div class="sheet">
     {#if list && chosen}
-      {#key chosenID}<PhraseSheet {client} phrase={chosen} {all} seconds={list.seconds} changed={load} choose={(id) => (chosenID = id)} />{/key}
+      {#key chosenID}<PhraseSheet {client} phrase={chosen} {all} {forLine} seconds={list.seconds} changed={load} choose={(id) => (chosenID = id)} />{/key}
     {:else}
       <p class="placeholder">{say('speaker.choose')}</p>
     {/if}
@@ -83,6 +87,13 @@
     align-items: center;
     gap: 8px;
     margin-top: 8px;
+  }
+  .uses {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 24px;
+    margin-bottom: 10px;
+    font-weight: 600;
   }
   h2 {
     margin: 18px 0 6px;

@@ -45,7 +45,7 @@ afterEach(() => unmount(page));
 it.each<[string, () => unknown]>([
   ['the window gets the focus', () => window.dispatchEvent(new Event('focus'))],
   ['the page becomes visible', () => document.dispatchEvent(new Event('visibilitychange'))],
-  ['the tab is opened again', () => ['大喇叭', '人员'].forEach(press)],
+  ['the tab is opened again', () => ['喇叭和电话', '人员'].forEach(press)],
 ])('lists new people when %s, and keeps a half-typed form', async (_, comeBack) => {
   press('林晓');
   nameField().value = '林小';

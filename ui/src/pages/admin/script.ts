@@ -1,19 +1,36 @@
-import type { Phrase } from '../../lib/api/api';
+import type { Phrase, Phrases } from '../../lib/api/api';
 import { say } from '../../words/words.svelte';
 
-// The phrases that loudspeakers say, as the admin's page lists them.
+// The phrases that loudspeakers and calls say, as the admin's page lists them.
+
+/** The headings of the list, in their order. */
+export const groups = ['needed', 'optional', 'category', 'closing', 'place'] as const;
+
+export function groupOf(p: Phrase): (typeof groups)[number] {
+  if (!p.word) return p.part;
+  return p.needed ? 'needed' : 'optional';
+}
+
+/** What loudspeakers say, or what a telephone line says. A county without a line is never asked for the rest. */
+export function scriptOf(list: Phrases, forLine: boolean): Phrase[] {
+  const all = forLine ? [...list.phrases, ...(list.calls ?? [])] : list.phrases;
+  return groups.flatMap((g) => all.filter((p) => groupOf(p) === g));
+}
 
 export const pathOf = (p: Phrase): string => `/v1/phrases/${encodeURIComponent(p.id)}`;
 
 /** The words that are suggested to whoever records. */
-export const wordsOf = (p: Phrase): string => say(`speaker.words.${p.part}`, { name: p.name });
+export const wordsOf = (p: Phrase): string => say(`speaker.words.${p.word ?? p.part}`, { name: p.name });
+
+/** What the list calls a phrase. The stations page uses the same names for the words that a line lacks. */
+export const titleOf = (p: Phrase): string => (p.word ? say(`speaker.name.${p.word}`) : wordsOf(p));
 
 /** Whether somebody still has to record it. */
 export const lacks = (p: Phrase): boolean => p.state === 'missing' || p.state === 'renamed';
 
 export function matching(all: Phrase[], search: string, onlyLacking: boolean): Phrase[] {
   const terms = search.toLowerCase().split(/\s+/);
-  return all.filter((p) => (!onlyLacking || lacks(p)) && terms.every((t) => `${wordsOf(p)} ${p.within ?? ''}`.toLowerCase().includes(t)));
+  return all.filter((p) => (!onlyLacking || lacks(p)) && terms.every((t) => `${titleOf(p)} ${p.within ?? ''}`.toLowerCase().includes(t)));
 }
 
 /** The first phrase to record after p, going round. */
