@@ -65,5 +65,10 @@ test('a phrase is recorded, heard, replaced and removed', { timeout: 300_000 }, 
 
   await page.getByRole('searchbox', { name: /^找事由/ }).fill('曹家务乡 仙人');
   assert.deepEqual(await rows.locator('strong').allTextContents(), ['在仙人桥村']);
+
+  // The stations page leads straight to the line's list.
+  await button('底图').click();
+  await page.evaluate(() => (location.hash = 'speaker.tab/line'));
+  await keys.getByText('已录').waitFor();
   assert.deepEqual({ failures, strangers }, { failures: [], strangers: [] });
 });

@@ -61,7 +61,7 @@
 
   function open(p: Part): void {
     part = p;
-    history.replaceState(null, '', addressOf(p)); // a reload stays at this tab
+    if (!location.hash.startsWith(addressOf(p))) history.replaceState(null, '', addressOf(p)); // a reload stays at this tab
     void reload();
   }
 

@@ -18,7 +18,7 @@
   let trouble = $state('');
   let search = $state('');
   let onlyLacking = $state(false);
-  let forLine = $state(false);
+  let forLine = $state(location.hash.endsWith('/line'));
   let chosenID = $state<string>();
   const all = $derived(list ? scriptOf(list, forLine) : []);
   const shown = $derived(matching(all, search, onlyLacking));

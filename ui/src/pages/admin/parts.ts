@@ -32,4 +32,5 @@ export const parts: Part[] = [
 /** The fragment of the page's address that names a tab. */
 export const addressOf = (p: Part): string => `#${p.tab}`;
 
-export const partOf = (fragment: string): Part => parts.find((p) => addressOf(p) === fragment) ?? people;
+/** What follows a slash in the fragment is for the tab itself to read. */
+export const partOf = (fragment: string): Part => parts.find((p) => addressOf(p) === fragment.split('/')[0]) ?? people;
