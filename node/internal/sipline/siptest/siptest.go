@@ -22,7 +22,7 @@ const (
 	// patience is how long a test waits for anything. Whole counties run beside it.
 	patience = time.Minute
 	// portsEach is how many ports in a row a program gets: for SIP, for its control and for sound.
-	portsEach = 16
+	portsEach = 32
 )
 
 // Program is a program that speaks SIP over UDP at Addr.
