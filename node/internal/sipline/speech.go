@@ -1,0 +1,81 @@
+package sipline
+
+import (
+	"context"
+	"time"
+)
+
+// Speech is what a call says and whom it tells. Sound has 8,000 samples a
+// second. Each function may be nil; they are called one at a time, without any
+// lock of the line, and never after Call has returned.
+type Speech struct {
+	// Say is said up to three times, with a pause for a key after each.
+	Say []int16
+	// OnKey is told of the first key 1 (going) or 2. last is said before hanging up.
+	OnKey func(going bool) (last []int16)
+	// OnState is told of Ringing, PickedUp and HeardOut as they happen.
+	OnState func(State)
+	// OnStop is called if the context ends while somebody listens. last is said before hanging up.
+	OnStop func() (last []int16)
+}
+
+const (
+	sayings = 3
+	// margin is the silence that keeps the first and last word from being cut off.
+	margin = 200 * time.Millisecond
+)
+
+func (s Speech) report(state State) {
+	if s.OnState != nil {
+		s.OnState(state)
+	}
+}
+
+// talk speaks to somebody who has picked up.
+func (d *dialog) talk(ctx context.Context, s Speech) State {
+	call, cancel := context.WithTimeout(d.ctx, d.line.wait.talk)
+	defer cancel()
+	state := PickedUp
+	s.report(state)
+	interrupted := func() bool { return d.audio.key.Load() != 0 || ctx.Err() != nil }
+	d.play(call, silence(margin), interrupted)
+	for range sayings {
+		if !d.play(call, s.Say, interrupted) {
+			break
+		}
+		if state == PickedUp {
+			state = HeardOut
+			s.report(state)
+		}
+		d.play(call, silence(d.line.wait.pause), interrupted)
+	}
+	var last []int16
+	switch key := d.audio.key.Load(); {
+	case key != 0:
+		state = KeyPressed
+		if s.OnKey != nil {
+			last = s.OnKey(key == 1)
+		}
+	case ctx.Err() != nil && !d.hungUp && s.OnStop != nil:
+		last = s.OnStop()
+	}
+	if len(last) > 0 && d.play(call, last, d.audio.held) {
+		d.play(call, silence(margin), d.audio.held)
+	}
+	return state
+}
+
+func silence(d time.Duration) []int16 { return make([]int16, d/frameTime*frameSamples) }
+
+// play sends sound in real time and reports whether all of it was sent. It
+// waits while the call is on hold.
+func (d *dialog) play(ctx context.Context, sound []int16, interrupted func() bool) bool {
+	over := func() bool { return d.hungUp || ctx.Err() != nil || interrupted() }
+	for len(sound) > 0 {
+		if d.until(ctx, time.Until(d.audio.due), over) {
+			return false
+		}
+		sound = d.audio.sendFrame(sound)
+	}
+	return true
+}
