@@ -70,6 +70,8 @@ rules: ""
 #   calls_per_day: 30
 #   # The police post's duty telephone: texted and called when an alarm that was raised here reaches no post.
 #   duty_number: "0316 6620110"
+#   # A PBX or voice gateway that makes many calls at once; only at police posts and centres. /manual/line has all its keys.
+#   sip: {gateway: 192.168.1.20, lines: 30, calls_per_day: 300}
 #   # Numbers that replace the register's; only at police posts and centres, readable by the station alone (0600).
 #   # List each person at one station only, with webhook (a name that the receiver knows), sms (a number) or both.
 #   #   people:

@@ -171,6 +171,8 @@ var limitSources = map[string]string{
 	"positions that a phone is sent again":              "node/web/internal/live phoneRate",
 	"websockets at a station":                           "node/web/internal/live maxSockets maxResidentSockets",
 	"texts and calls of one station for one wave":       "node/internal/notify maxTexts maxCalls",
+	"calls of a telephone line for one wave":            "node/internal/notify maxLineCalls",
+	"calls of a telephone line at once":                 "node/internal/config MaxLines",
 	"people of one wave who go to the webhook":          "node/internal/notify maxPerWave",
 	"changes of an answer by push, text or key":         "node/internal/bell maxAnswers",
 	"missed calls passed to the desk":                   "node/internal/lifeline missedAtOnce missedEvery",

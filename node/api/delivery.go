@@ -76,11 +76,22 @@ const (
 	BellFailed     = "carrier_failed"
 )
 
+// What else may become of a call by a SIP line.
+const (
+	BellRinging     = "ringing"
+	BellBusy        = "busy"
+	BellWrongNumber = "wrong_number"
+	BellStopped     = "stopped" // the station hung up before anybody picked up
+	BellHungUp      = "hung_up" // the call ended before the message had been said once
+	BellHeardOut    = "heard_out"
+	BellKeyPressed  = "key_pressed"
+)
+
 // BellSteps says for each way to ring a telephone what became of it: sent, or why not. An empty one was not tried.
 type BellSteps struct {
 	Push    string `json:"push,omitempty" doc:"sent, quiet_hours or day_off"`
 	SMS     string `json:"sms,omitempty" doc:"sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough or carrier_failed"`
-	Call    string `json:"call,omitempty" doc:"as sms, and no_answer; sent: somebody or a mailbox picked up"`
+	Call    string `json:"call,omitempty" doc:"as sms, and no_answer; sent: somebody or a mailbox picked up. By a SIP line also ringing, busy, wrong_number, stopped, hung_up, heard_out or key_pressed"`
 	Webhook string `json:"webhook,omitempty" doc:"as sms"`
 }
 

@@ -69,6 +69,10 @@ func pathsIn(c *config.Station) []*string {
 		&c.County, &c.Rules, &c.Certificate.Cert, &c.Certificate.Key, &c.Certificate.Others, &c.Certificate.ACMEBinding,
 		&c.Notifiers.Contacts, &c.Notifiers.Secret, &c.Syslog.CA, &c.Syslog.Cert, &c.Syslog.Key,
 	}
+	if c.Notifiers.SIP != nil {
+		c.Notifiers.SIP = new(*c.Notifiers.SIP)
+		all = append(all, &c.Notifiers.SIP.Secret)
+	}
 	for k := range c.Notifiers.Robots {
 		all = append(all, &c.Notifiers.Robots[k])
 	}

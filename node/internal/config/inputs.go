@@ -19,11 +19,17 @@ var (
 	hostText = regexp.MustCompile(`^[\w.:\[\]-]+$`)
 	// loginText matches the user and password of a URL, also of one that is mistyped.
 	loginText = regexp.MustCompile(`[^\s:/]+:[^\s/]\S*@`)
+	// passwordText matches a password that was written where the path of its file belongs, or under a key of its own.
+	passwordText = regexp.MustCompile(`(?mi)(^[> ]*\d+ \|.*?(?:secret|passw(?:or)?d|pwd|密码) *[:：] *)[^/\s].*`)
 )
 
 // withoutLogins takes passwords out of the lines of station.yaml that an error quotes: it ends up in the system's log.
 func withoutLogins(err error) error {
 	t := alerts.TextOf(err)
+	if passwordText.MatchString(t.En) {
+		t.Zh, t.En = passwordText.ReplaceAllString(t.Zh, "${1}…"), passwordText.ReplaceAllString(t.En, "${1}…")
+		err = alerts.Mistakef("%s", "%s", t)
+	}
 	if !loginText.MatchString(strings.ReplaceAll(t.En, exampleLogin, "")) {
 		return err
 	}

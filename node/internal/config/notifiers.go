@@ -15,6 +15,7 @@ type Notifiers struct {
 	CallsPerDay *int   `yaml:"calls_per_day,omitempty"` // nil: DefaultCallsPerDay
 	DutyNumber  string `yaml:"duty_number,omitempty"`   // of the police post, for when this station cannot reach it
 	Contacts    string `yaml:"contacts,omitempty"`      // path of numbers that replace the register's
+	SIP         *SIP   `yaml:"sip,omitempty"`           // nil: there is no line
 
 	Webhook     string   `yaml:"webhook,omitempty"`
 	Secret      string   `yaml:"webhook_secret,omitempty"` // path of the secret that signs webhook requests
@@ -36,12 +37,16 @@ func (c Notifiers) Check() error {
 			errs = append(errs, &alerts.Mistake{Text: alerts.Text{Zh: zh, En: en}})
 		}
 	}
-	bad(c.Contacts != "" && c.Webhook == "" && c.SMS == "", "carriers：设了 contacts，还要设 webhook 或 sms 才能发消息", "carriers: contacts needs webhook or sms to send the messages")
+	bad(c.Contacts != "" && c.Webhook == "" && c.SMS == "" && c.SIP == nil, "carriers：设了 contacts，还要设 webhook 或 sms 才能发消息，或设 sip 打电话",
+		"carriers: contacts needs webhook or sms to send the messages, or sip to call")
 	bad((c.Webhook != "") != (c.Secret != ""), "carriers：webhook 和 webhook_secret 都要填写", "carriers: webhook and webhook_secret must both be set")
 	bad(c.DutyNumber != "" && c.SMS == "", "carriers：duty_number 要靠短信模块拨打，请同时设置 sms", "carriers: duty_number needs sms, the modem that rings it")
 	bad(c.SMSPerDay != nil && *c.SMSPerDay < 0 || c.CallsPerDay != nil && *c.CallsPerDay < 0, "carriers：sms_per_day 和 calls_per_day 不能小于 0", "carriers: sms_per_day and calls_per_day must be 0 or more")
 	if _, err := sheet.Digits(c.DutyNumber); err != nil {
 		errs = append(errs, fmt.Errorf("carriers: duty_number: %w", err))
+	}
+	if c.SIP != nil {
+		errs = append(errs, c.SIP.check())
 	}
 	return errors.Join(errs...)
 }

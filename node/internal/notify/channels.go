@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"strings"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/sipline"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/robot"
 	"hivemesh/node/notifiers/speaker"
@@ -21,6 +23,7 @@ type channels struct {
 	webhook  *notifiers.Webhook
 	robots   []*robot.Robot // as in the settings; nil: it has a mistake
 	speaker  *speaker.Speaker
+	line     *sipline.Config // nil: there is none, or its secret has a mistake
 	problems []alerts.Text
 }
 
@@ -42,6 +45,10 @@ func readChannels(set config.Notifiers, now func() time.Time) (c channels) {
 	if set.Webhook != "" {
 		c.webhook, err = readWebhook(set, now)
 		note(alerts.Text{Zh: "webhook：不会向短信平台发消息", En: "webhook: nothing is sent there"}, err)
+	}
+	if set.SIP != nil {
+		c.line, err = readLine(set.SIP)
+		note(alerts.Text{Zh: "sip.secret：电话线路不会使用", En: "sip.secret: the line is not used"}, err)
 	}
 	for _, path := range set.Robots {
 		r, err := readRobot(path, now)
@@ -65,6 +72,25 @@ func readWebhook(set config.Notifiers, now func() time.Time) (*notifiers.Webhook
 		secret = []byte(text)
 	}
 	return notifiers.NewWebhook(set.Webhook, bytes.TrimSpace(secret), now)
+}
+
+func readLine(set *config.SIP) (*sipline.Config, error) {
+	c := &sipline.Config{
+		Gateway: set.Gateway, Listen: set.Listen, Number: set.Number, Prefix: set.Prefix, Login: set.Login, Domain: set.Domain,
+		Register: set.Register, Lines: set.Lines,
+	}
+	if set.Secret == "" {
+		return c, nil
+	}
+	text, err := textfile.Read(set.Secret)
+	if err != nil {
+		return nil, err
+	}
+	c.Password = strings.TrimSpace(text)
+	if c.Password == "" || strings.ContainsAny(c.Password, "\r\n") {
+		return nil, alerts.Mistakef("%s 里应当只有一行，就是密码", "%s must hold one line, the password", set.Secret)
+	}
+	return c, nil
 }
 
 func readRobot(path string, now func() time.Time) (*robot.Robot, error) {

@@ -18,6 +18,7 @@ import (
 // one nearest to the incident does. A village comes after all posts, because it is not told whose page has the alarm, and sends
 // for its own people when it hears from none. Whoever falls silent, by a cut link or a power cut, is replaced: the next station
 // climbs the ladders again, since replies to a dead modem are not read, and owes the end to those whom the other had texted.
+// Calls go the same way, apart from the texts: the nearest SIP line makes them, and modems call only while there is none.
 
 const (
 	claimTopic = "ladder"
@@ -38,6 +39,7 @@ type claim struct {
 	Waiting  []alerts.PersonID `cbor:"5,keyasint,omitempty"` // it is about to text them, or withholds their texts
 	Texted   []alerts.PersonID `cbor:"6,keyasint,omitempty"` // it owes them the end
 	Released []alerts.PersonID `cbor:"7,keyasint,omitempty"` // it has told them of the end
+	Line     bool              `cbor:"8,keyasint,omitempty"` // it can call for this incident
 
 	at time.Time
 }
@@ -57,7 +59,9 @@ type sentClaim struct {
 
 func (n *Notifier) receiveClaim(_ string, from alerts.StationID, b []byte) {
 	var c claim
-	if n.cfg.Settings.SMS == "" && n.cfg.Settings.Webhook == "" || wire.Tolerant.Unmarshal(b, &c) != nil {
+	set := &n.cfg.Settings
+	sends := set.SMS != "" || set.Webhook != "" || set.SIP != nil
+	if !sends || wire.Tolerant.Unmarshal(b, &c) != nil {
 		return
 	}
 	if _, known := n.bell.View.Header(c.Incident); !known {
@@ -65,7 +69,7 @@ func (n *Notifier) receiveClaim(_ string, from alerts.StationID, b []byte) {
 	}
 	if c.at = time.Now(); !n.bell.Trusted(from) {
 		c = c.about(func(id alerts.PersonID) bool { return n.bell.Listener(id).Home == from })
-		c.Modem, c.Webhook, c.Listed = false, false, nil
+		c.Modem, c.Webhook, c.Line, c.Listed = false, false, false, nil
 	}
 	n.claims.mu.Lock()
 	defer n.claims.mu.Unlock()
@@ -105,6 +109,9 @@ func (cs *claims) fresh(now time.Time) map[alerts.IncidentID]map[alerts.StationI
 type standing struct {
 	sendsTexts    bool
 	sendsOverflow bool
+	hasLine       bool // its own can call
+	otherLine     bool // another station's calls instead
+	anyModem      bool // here or at a post
 	listed        map[alerts.PersonID]bool
 	texted        map[alerts.PersonID]bool // or about to be, by another station
 }
@@ -112,12 +119,15 @@ type standing struct {
 func (n *Notifier) standingLocked(i *alerts.Incident, now time.Time) standing {
 	s := standing{
 		sendsTexts: n.way(api.BySMS) != nil, sendsOverflow: n.way(api.ByWebhook) != nil && n.bell.Self.Kind.Trusted(),
+		hasLine: n.lineCallsForLocked(i), anyModem: n.worksLocked(api.BySMS),
 		listed: map[alerts.PersonID]bool{}, texted: map[alerts.PersonID]bool{},
 	}
 	for from, c := range n.claims.fresh(now)[i.ID] {
 		before := !n.bell.Self.Kind.Trusted() || n.nearer(from, i)
 		s.sendsTexts = s.sendsTexts && !(c.Modem && (before || !n.worksLocked(api.BySMS)))
 		s.sendsOverflow = s.sendsOverflow && !(c.Webhook && (before || !n.worksLocked(api.ByWebhook)))
+		s.otherLine = s.otherLine || c.Line && (before || !s.hasLine)
+		s.anyModem = s.anyModem || c.Modem
 		for _, id := range c.Listed {
 			s.listed[id] = true
 		}
@@ -184,7 +194,7 @@ func (n *Notifier) claimLocked(now time.Time) {
 	if n.claims.sent == nil {
 		n.claims.sent = map[alerts.IncidentID]sentClaim{}
 	}
-	others := n.cfg.Presence.Texting()
+	others := n.cfg.Presence.Senders()
 	if !n.bell.Self.Kind.Trusted() {
 		for _, s := range n.bell.County.Stations() {
 			if s.Alive && n.bell.Trusted(s.ID) {
@@ -226,6 +236,7 @@ func (n *Notifier) ownClaimsLocked(now time.Time) (map[alerts.IncidentID]*claim,
 			continue
 		}
 		c := of(in)
+		c.Line = n.lineCallsForLocked(a.Incident)
 		maps.Copy(homes[in], a.homes)
 		for _, s := range a.summoned {
 			if modem && n.Lists(s.who.Person) {

@@ -21,6 +21,8 @@ const (
 	// maxTexts and maxCalls are for each wave: one SIM card sends a text in seconds and makes a call in a minute.
 	maxTexts = 20
 	maxCalls = 3
+	// maxLineCalls is for each wave, and includes the modem's.
+	maxLineCalls = 30
 	// maxExplained is for how many people of a wave the desk is told why they were not rung.
 	maxExplained = 100
 )
@@ -47,8 +49,11 @@ func (n *Notifier) climbLocked(a *alarm, now time.Time) {
 			continue
 		}
 		for way, st := range l.Steps {
-			if st.Summons != "" {
+			if st.Summons != "" && !st.ByLine {
 				c.taken[[2]string{way, st.Summons}]++
+			}
+			if st.Summons != "" && way == api.ByCall {
+				c.taken[[2]string{byLine, st.Summons}]++
 			}
 		}
 	}
@@ -82,13 +87,23 @@ func (c *climb) person(s summoned, age time.Duration, whyNot string) {
 	if number == "" {
 		if !named && (c.others.sendsTexts || c.others.sendsOverflow) {
 			c.explain(s, api.BySMS, api.BellNoNumber)
+		} else if !named && c.others.hasLine && !c.others.anyModem {
+			c.explain(s, api.ByCall, api.BellNoNumber)
 		}
 		return
 	}
 	c.numbers[number] = id
 	texted := c.others.texted[id] || c.alarm.told[recipient{id, api.BySMS}] && !byStaff(s.Summons)
-	if age >= textAfter && c.way(api.BySMS) != nil && (c.Lists(id) || c.others.sendsTexts && !c.others.listed[id]) {
-		texted = c.textAndCall(s, number, age, whyNot) || texted
+	byModem, callDue := c.way(api.BySMS) != nil && (c.Lists(id) || c.others.sendsTexts && !c.others.listed[id]), true
+	if age >= textAfter && byModem {
+		if isLandline(number) {
+			c.explain(s, api.BySMS, api.BellLandline)
+		} else if c.try(s, api.BySMS, whyNot, maxTexts) {
+			texted, callDue = texted || c.worksLocked(api.BySMS), c.callDue(s, age)
+		}
+	}
+	if age >= textAfter && c.worthACall(s) {
+		c.chooseCall(s, age, whyNot, byModem, callDue)
 	}
 	if l := c.ladders[ladderKey{c.alarm.ID, id}]; l.took(api.BySMS, s.Summons) != nil && l.Steps[api.BySMS].Sent {
 		texted = true
@@ -98,47 +113,16 @@ func (c *climb) person(s summoned, age time.Duration, whyNot string) {
 	}
 }
 
-// textAndCall reports whether the modem has taken the person on.
-func (c *climb) textAndCall(s summoned, number string, age time.Duration, whyNot string) (texted bool) {
-	callDue := true // without a text nothing is waited for
-	if isLandline(number) {
-		c.explain(s, api.BySMS, api.BellLandline)
-	} else if texted = c.try(s, api.BySMS, whyNot, maxTexts); texted {
-		callDue = c.callDue(s, age)
-	}
-	worthACall := c.alarm.Grade == alerts.Grade1 || s.ByName && s.first
-	switch {
-	case !s.Support && !(urgent(c.alarm.Incident) && worthACall):
-	case callDue:
-		c.try(s, api.ByCall, whyNot, maxCalls)
-	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(api.ByCall, s.Summons) == nil:
-		c.taken[[2]string{api.ByCall, bell.Key(s.Summons)}]++ // kept for him, so that nobody further away takes it
-	}
-	return texted && c.worksLocked(api.BySMS)
-}
-
-// callDue reports whether a person whom the modem has taken on has had time to answer his text.
-func (c *climb) callDue(s summoned, age time.Duration) bool {
-	l := c.ladders[ladderKey{c.alarm.ID, s.who.Person}]
-	if st := l.took(api.BySMS, s.Summons); st != nil {
-		return c.now.Sub(st.At) >= callAfter
-	}
-	if c.alarm.isAlike(s.who.Person, api.BySMS, s.Summons) { // the alarm that has his ladder calls him
-		return l != nil && l.step(api.BySMS).Inherited && c.now.Sub(l.step(api.BySMS).At) >= callAfter
-	}
-	return c.alarm.withholds(s) || age >= textAfter+callAfter && c.sentElsewhere(c.alarm.Incident, s, api.BySMS)
-}
-
 // try hands a summons to a way, or tells the desk why not. It reports whether that way has dealt with it: it has it, will get it,
 // or withholds it from all ways that send texts.
 func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	w, place, from := c.way(name), [2]string{name, bell.Key(s.Summons)}, c.alarm.payerFor(s.Summons)
-	held := ""
+	step, held := w.step(), ""
 	switch {
-	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(name, s.Summons) != nil, c.sentElsewhere(c.alarm.Incident, s, name):
+	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(step, s.Summons) != nil, c.sentElsewhere(c.alarm.Incident, s, step):
 		return true
 	case whyNot != "":
-	case c.alarm.isAlike(s.who.Person, name, s.Summons):
+	case c.alarm.isAlike(s.who.Person, step, s.Summons):
 		held = api.BellAlike
 		c.taken[place]++ // or each of ten alarms would take the next twenty people
 	case c.taken[place] >= most:
@@ -150,20 +134,20 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	}
 	c.noteHeld(c.alarm, w, s.who.Person, s.Summons, held)
 	if held != "" {
-		c.explain(s, name, held)
+		c.explain(s, step, held)
 		return held != api.BellBudget
 	}
 	if whyNot != "" {
-		if name != api.ByCall { // the text's row has said it, and few are ever called
-			c.explain(s, name, whyNot)
+		if name != api.ByCall { // the text's row has said it, and a modem calls few
+			c.explain(s, step, whyNot)
 		}
 		return false
 	}
 	c.taken[place]++
-	c.explain(s, name, api.BellWaiting)
+	c.explain(s, step, api.BellWaiting)
 	l := c.ladderLocked(c.alarm.Incident, s.who.Person)
-	if l.step(name); c.hasRoomLocked(w, from) {
-		c.summonLocked(w, c.alarm.Incident, l, s.Summons, c.summonsTextLocked(name, c.alarm.Incident, l, s))
+	if l.step(step); c.hasRoomLocked(w, from) {
+		c.summonLocked(w, c.alarm.Incident, l, s.Summons, c.summonsTextLocked(step, c.alarm.Incident, l, s))
 	}
 	return true
 }

@@ -79,6 +79,7 @@ func (n *Notifier) troubles() (out []monitor.Trouble) {
 		text := alerts.Textf("短信模块有故障：%v。", "The modem does not work: %v.", trouble)
 		add("modem_fails", text.Zh, text.En)
 	}
+	out = append(out, n.lineTroubles()...)
 	switch _, loudspeaker := n.Devices(); {
 	case loudspeaker != api.DeviceFails:
 	case n.way(byLoudspeaker) == nil:

@@ -88,11 +88,18 @@ func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *alerts.Point) be
 // endLocked hands the end to each way that owes it and has room. Ends are sent whatever the budget, the shares and the quiet hours.
 func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) {
 	for name, st := range l.Steps {
-		w := n.way(name)
-		if st.Summons, st.Inherited = "", false; w == nil || ending == bell.Done || !w.group && n.addressOf(l.Person, w) == "" {
+		w, waits := n.way(name), false
+		if name == api.ByCall && st.OwesEnd && n.line != nil {
+			ready := !l.lineFailed() && n.lineSays(n.wordsFor(i, l, ending))
+			if ready || w == nil {
+				w, waits = n.line.way, !ready
+			}
+		}
+		st.Summons, st.Inherited = "", false
+		if w == nil || ending == bell.Done || !w.group && n.addressOf(l.Person, w) == "" {
 			st.OwesEnd = false
 		}
-		if !st.OwesEnd || st.ending || !n.hasRoomLocked(w, n.payerOf(l)) {
+		if !st.OwesEnd || st.ending || waits || !n.hasRoomLocked(w, n.payerOf(l)) {
 			continue
 		}
 		if !w.hasRoom() && !n.isComing(l) {

@@ -46,9 +46,11 @@ type step struct {
 	OwesEnd bool      `json:"owes_end,omitempty"`
 	// Inherited says that he was sent no summons of this alarm, but one of an alike alarm that has ended.
 	Inherited bool `json:"inherited,omitempty"`
+	ByLine    bool `json:"by_line,omitempty"` // the call was handed to the line, not to the modem
 
-	queued notifiers.Message // that summons
-	ending bool              // the end is in the queue
+	queued       notifiers.Message // that summons
+	ending       bool              // the end is in the queue
+	lineFailedAt time.Time
 }
 
 // ladderLocked returns a recipient's ladder, a new one if he has none.
@@ -91,20 +93,24 @@ func (n *Notifier) summonLocked(w *way, i *alerts.Incident, l *ladder, s alerts.
 	l.ByStaff = l.ByStaff || byStaff(s)
 	n.spendLocked(w, l)
 	l.Alarm, l.Title, l.Revision, l.OverAt, l.heldFor = i.AlarmOpen(), n.bell.NoticeOf(i).Title(), bell.Revision(i), time.Time{}, ""
-	st := l.step(w.name)
+	st := l.step(w.step())
 	st.Summons, st.Sent, st.At, st.queued, st.ending, st.Inherited = bell.Key(s), false, time.Now(), m, false, false
-	st.Support = st.Support || s.Support
+	st.Support, st.ByLine = st.Support || s.Support, w.name == byLine
 }
 
 // wanted is asked by a queue before each attempt.
 func (n *Notifier) wanted(w *way, m notifiers.Message) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	return n.wantedLocked(w, m)
+}
+
+func (n *Notifier) wantedLocked(w *way, m notifiers.Message) bool {
 	l := n.ladders[keyOf(m)]
 	if l == nil {
 		return false
 	}
-	st := l.step(w.name)
+	st := l.step(w.step())
 	if st.queued != m { // an end, a correction, a reply, or a summons that a later one has replaced
 		return m.Ended && st.ending || !m.Ended && (m.Key == replyKey || isCorrection(m) && l.OverAt.IsZero())
 	}
@@ -112,7 +118,7 @@ func (n *Notifier) wanted(w *way, m notifiers.Message) bool {
 		st.Summons, st.queued = "", notifiers.Message{}
 		return false
 	}
-	if w.name == api.ByCall {
+	if w.step() == api.ByCall {
 		l.CalledAt = time.Now()
 	} else if w.name != byLoudspeaker {
 		st.OwesEnd = true // it may go out even if the attempt seems to fail
@@ -131,9 +137,9 @@ func (n *Notifier) stillSummonsLocked(w *way, l *ladder) bool {
 		return i.AlarmOpen()
 	}
 	for _, s := range a.summoned {
-		if s.who.Person == l.Person && bell.Key(s.Summons) == l.Steps[w.name].Summons {
+		if s.who.Person == l.Person && bell.Key(s.Summons) == l.Steps[w.step()].Summons {
 			_, open := n.bell.SummonsFor(i, s.who)
-			return open && s.wanted && a.age(s.Summons, time.Now()) < notifyWithin && !n.reachedBy(i)(s) && !n.sentElsewhere(i, s, w.name)
+			return open && s.wanted && a.age(s.Summons, time.Now()) < notifyWithin && !n.reachedBy(i)(s) && !n.sentElsewhere(i, s, w.step())
 		}
 	}
 	return false
@@ -151,10 +157,12 @@ func (n *Notifier) done(w *way, o notifiers.Outcome) {
 	if l == nil {
 		return
 	}
-	st := l.step(w.name)
+	st := l.step(w.step())
 	switch {
-	case errors.Is(o.Err, errGaveWay):
-		n.budget.Refund(w.name, l.Incident, n.payerOf(l))
+	case errors.Is(o.Err, errGaveWay), errors.Is(o.Err, errEnough):
+		if errors.Is(o.Err, errGaveWay) {
+			n.budget.Refund(w.name, l.Incident, n.payerOf(l))
+		}
 		if o.Ended {
 			st.ending = false
 		} else if st.queued == o.Message {
@@ -168,9 +176,10 @@ func (n *Notifier) done(w *way, o notifiers.Outcome) {
 	}
 }
 
-// reportOutcome tells the desk. A message that was sent proves nothing: nobody counts as reached by it.
+// reportOutcome tells the desk. A message that was sent proves nothing: nobody counts as reached by it. The line
+// reports its calls as they go.
 func (n *Notifier) reportOutcome(w *way, l *ladder, o notifiers.Outcome) {
-	if o.Wave == 0 || isPlace(l.Person) && w.name != byLoudspeaker {
+	if o.Wave == 0 || w.name == byLine || isPlace(l.Person) && w.name != byLoudspeaker {
 		return
 	}
 	row := api.DeliveryUpdate{Person: l.Person, Wave: o.Wave, Rung: alerts.DeliverySent, At: time.Now(), Notifier: w.name}

@@ -1,6 +1,6 @@
 // Package notify climbs the ladder for each person whom an incident summons and no open page has reached: a text after ten
 // seconds, then a call. It takes their answers, tells them of the end, and also informs groups, the loudspeaker and, from a box
-// that is cut off, the post's duty number. The packages under notifiers send; package push has the ladder's first step.
+// that is cut off, the post's duty number. Package sipline and those under notifiers send; package push has the ladder's first step.
 //
 // The rule not to break: numbers get into no record, no log, no message to another station, and no bundle. Stations agree on who
 // sends only as well as the network allows: twice is better than never.
@@ -28,6 +28,7 @@ import (
 	"hivemesh/node/internal/operatortexts"
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/share"
+	"hivemesh/node/internal/sipline"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 )
@@ -56,6 +57,10 @@ type Config struct {
 	OnText func(context.Context, lifeline.Text) (reply string, err error)
 	// Phrases returns the recordings that the loudspeaker plays for an alarm; nil: it plays tones.
 	Phrases func(category string, place alerts.Place) [][]byte
+	// Voice says what the line's calls say.
+	Voice Voice
+	// OpenLine opens the line of Settings.SIP; nil: sipline.Open.
+	OpenLine func(sipline.Config) Dialler
 }
 
 // Notifier has the station's ways to reach people; it may have none.
@@ -69,6 +74,7 @@ type Notifier struct {
 	contacts  map[alerts.PersonID]map[string]string
 	problems  []alerts.Text // in the files that the settings name
 	modem     *modem.Modem
+	line      *line
 	ways      []*way
 	saver     *saver
 
@@ -76,7 +82,7 @@ type Notifier struct {
 	ladders         map[ladderKey]*ladder
 	budget          share.Budget
 	alarms          map[alerts.IncidentID]*alarm
-	ringing         ringing
+	ringing         []*ringing
 	firstTick       time.Time
 	strangersLogged bool
 
@@ -114,6 +120,9 @@ func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 			"carriers.contacts: this is a station of kind %s; people's numbers are kept at police posts and centres only", n.bell.Self.Kind)
 	}
 	c := readChannels(n.cfg.Settings, n.signedTime)
+	if !n.bell.Self.Kind.Trusted() {
+		c.line = nil // lineTrouble says so
+	}
 	n.contacts, n.problems = c.contacts, c.problems
 	for _, w := range n.problems {
 		n.log.Warn(w.En)
@@ -137,6 +146,14 @@ func hideSecrets(cfg *config.Station) {
 	if len(set.Loudspeaker) > 1 {
 		set.Loudspeaker = []string{set.Loudspeaker[0], monitor.LeftOut}
 	}
+	if set.SIP != nil {
+		set.SIP = new(*set.SIP)
+		for _, text := range []*string{&set.SIP.Number, &set.SIP.Login} {
+			if *text != "" {
+				*text = monitor.LeftOut
+			}
+		}
+	}
 	if set.DutyNumber != "" {
 		set.DutyNumber = monitor.LeftOut
 	}
@@ -147,6 +164,9 @@ func (n *Notifier) Close() (err error) {
 	n.tester.Close()
 	for _, w := range slices.Backward(n.ways) {
 		err = errors.Join(err, w.queue.Close())
+	}
+	if n.line != nil {
+		err = errors.Join(err, n.line.close())
 	}
 	if n.modem != nil {
 		err = errors.Join(err, n.modem.Close())
@@ -171,6 +191,7 @@ func (n *Notifier) Tick() {
 	n.logStrangers(now)
 	n.renewBudgetLocked()
 	n.cfg.Presence.SetTexting(n.worksLocked(api.BySMS) || n.worksLocked(api.ByWebhook))
+	n.cfg.Presence.SetCalling(n.worksLocked(byLine))
 	n.cfg.Presence.SetShortages(n.shortagesLocked())
 	open := n.alarmsLocked(now)
 	for _, a := range open {
@@ -178,17 +199,17 @@ func (n *Notifier) Tick() {
 		n.climbLocked(a, now)
 		n.tellPlacesLocked(a, now)
 	}
-	n.hangUpLocked()
-	n.clearLineLocked()
 	n.standInLocked(now)
 	n.followUpLocked(open, now)
+	n.hangUpLocked()
+	n.clearLinesLocked()
 	n.claimLocked(now)
 	n.saveLocked()
 }
 
 // ReachesPeople reports whether this is a post or centre that can notify people. A village is never told where people are.
 func (n *Notifier) ReachesPeople() bool {
-	return n.bell.Self.Kind.Trusted() && (n.way(api.BySMS) != nil || n.way(api.ByWebhook) != nil)
+	return n.bell.Self.Kind.Trusted() && (n.way(api.BySMS) != nil || n.way(api.ByWebhook) != nil || n.line != nil)
 }
 
 // Lists reports whether the contacts file has a person's number.

@@ -321,7 +321,12 @@ func TestAnAlarmThatIsHiddenFromHimEndsForSomebodyWhoWasTexted(t *testing.T) {
 func TestABundleHasNoPasswordOfANotifier(t *testing.T) {
 	running := []string{"play", "--token", "s3cret"}
 	cfg := config.Station{Notifiers: config.Notifiers{Webhook: "https://hive:s3cret@pager.example/s3cret?key=s3cret", Loudspeaker: running, DutyNumber: "13800000000"}}
+	line := &config.SIP{Login: "03166620119", Number: "03166620119"}
+	cfg.Notifiers.SIP = line
 	hideSecrets(&cfg)
+	if strings.Contains(fmt.Sprint(cfg.Notifiers.SIP), line.Number) || line.Login != "03166620119" {
+		t.Errorf("a bundle has %+v, the station %+v", cfg.Notifiers.SIP, line)
+	}
 	if got := cfg.Notifiers; got.Webhook != "https://pager.example" || got.DutyNumber != monitor.LeftOut || !slices.Equal(got.Loudspeaker, []string{"play", monitor.LeftOut}) {
 		t.Errorf("a bundle has %+v", got)
 	}

@@ -37,6 +37,7 @@ type post struct {
 	settings config.Notifiers
 	network  *modemsim.Network
 	module   *modemsim.Module
+	gateway  *gateway
 	bell     *bell.Bell
 	presence *presence.Tracker
 	notifier *Notifier
@@ -79,7 +80,8 @@ func (p *post) start() error {
 	p.notifier = New(Config{
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
-		OnText:    func(context.Context, lifeline.Text) (string, error) { return "", nil },
+		OpenLine:  p.gateway.open, Voice: p.gateway,
+		OnText: func(context.Context, lifeline.Text) (string, error) { return "", nil },
 		OnCall: func(_ context.Context, number string, returned bool) string {
 			if !returned {
 				p.rings <- number

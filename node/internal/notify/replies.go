@@ -211,30 +211,40 @@ func (n *Notifier) replyLocked(l *ladder, text string) {
 	}
 }
 
-// onKey takes the key that somebody pressed during a call. Who is going is rung again at the end.
-func (n *Notifier) onKey(ctx context.Context, k ladderKey, going bool) {
+// onKey takes the key that somebody pressed during a call, and returns what to tell him. Who is going is rung again at the end.
+func (n *Notifier) onKey(ctx context.Context, k ladderKey, going bool) (reply string) {
 	if isPlace(k.Person) {
-		return
+		return ""
 	}
 	n.mu.Lock()
 	if l := n.ladders[k]; l != nil {
 		l.step(api.ByCall).OwesEnd = going
 	}
 	n.mu.Unlock()
-	_, _ = n.answer(ctx, k, going, api.ByCall) // a failure is logged, and he can still reply to the text
+	reply, _ = n.answer(ctx, k, going, api.ByCall) // a failure is logged, and he can still reply to the text
+	return reply
 }
 
 // onCall takes a call to the station's number. Somebody who returns the station's own call hears what that was about.
 func (n *Notifier) onCall(ctx context.Context, from string) string {
-	number, returned := sheet.PlainPhone(from), false
-	n.mu.Lock()
-	for _, l := range n.ladders {
-		returned = returned || number != "" && time.Since(l.CalledAt) < returnedWithin && n.numberOf(l.Person) == number
-	}
-	n.mu.Unlock()
+	returned := n.returnsCall(from)
 	say := n.cfg.OnCall(ctx, from, returned)
 	if say == "" && returned {
 		return callReturned
 	}
 	return say
+}
+
+func (n *Notifier) returnsCall(from string) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.ContainsFunc(n.calledLocked(from), func(l *ladder) bool { return time.Since(l.CalledAt) < returnedWithin })
+}
+
+// calledLocked returns the ladders by which the station has called a caller.
+func (n *Notifier) calledLocked(from string) []*ladder {
+	number := sheet.PlainPhone(from)
+	return slices.DeleteFunc(n.sortedLaddersLocked(), func(l *ladder) bool {
+		return number == "" || l.CalledAt.IsZero() || n.numberOf(l.Person) != number
+	})
 }

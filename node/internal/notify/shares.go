@@ -2,7 +2,6 @@ package notify
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -30,6 +29,8 @@ func (n *Notifier) sizeOf(way string) (size int, budget bool) {
 		return *cmp.Or(set.SMSPerDay, new(config.DefaultSMSPerDay)), true
 	case api.ByCall:
 		return *cmp.Or(set.CallsPerDay, new(config.DefaultCallsPerDay)), true
+	case byLine:
+		return *cmp.Or(set.SIP.CallsPerDay, new(config.DefaultLineCallsPerDay)), true
 	case api.ByWebhook:
 		return webhookPerDay, false
 	case byLoudspeaker:
@@ -119,18 +120,6 @@ func (n *Notifier) hasRoomLocked(w *way, from share.Source) bool {
 	return w.hasRoom() || w.queue.UntriedWhere(n.goesFirstLocked) < w.ahead
 }
 
-// errGaveWay ends a call that a confirmed alarm has interrupted. The ladder makes it again.
-var errGaveWay = fmt.Errorf("%w: a confirmed alarm needs the line", notifiers.ErrPermanent)
-
-// clearLineLocked ends a limited source's call when a confirmed alarm waits for the line.
-func (n *Notifier) clearLineLocked() {
-	l := n.ladders[keyOf(n.ringing.Message)]
-	if l != nil && n.payerOf(l).Limited() && n.way(api.ByCall).queue.AnyDue(n.goesFirstLocked) {
-		n.ringing.gaveWay = true
-		n.ringing.hangUp()
-	}
-}
-
 // heldKey names one summons of one recipient by one way.
 type heldKey struct {
 	recipient
@@ -139,7 +128,7 @@ type heldKey struct {
 
 // noteHeld notes why a summons is held back, or with "" that it is not, and counts it once.
 func (n *Notifier) noteHeld(a *alarm, w *way, who alerts.PersonID, s alerts.Summons, why string) {
-	k := heldKey{recipient{who, w.name}, bell.Key(s)}
+	k := heldKey{recipient{who, w.step()}, bell.Key(s)}
 	_, counted := a.held[k]
 	if why == "" && !counted {
 		return

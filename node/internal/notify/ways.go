@@ -6,18 +6,19 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/devices"
+	"hivemesh/node/internal/phrases"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 )
 
 const (
 	byLoudspeaker = "loudspeaker"
+	byLine        = "line"
 	// validFor is how long the network tries to deliver a text: a phone that was off must not wake people with yesterday's fire.
 	validFor = 15 * time.Minute
 	// brokenFor is how long after a failure other stations are asked to send instead.
@@ -31,12 +32,21 @@ type way struct {
 	// ahead is how many messages are handed to the queue before it has tried them. The rest is chosen anew at each tick, so that
 	// a red alarm or a reply does not wait behind twenty texts.
 	ahead     int
+	lines     int  // calls at once; 0: it makes none
 	group     bool // a robot
 	failedAt  time.Time
 	limitedAt time.Time // when it last took a message of a limited source
 }
 
 func (w *way) hasRoom() bool { return w.queue.Untried() < w.ahead }
+
+// step names the way's step in a ladder. The line and the modem share one, so that only one of them calls for a summons.
+func (w *way) step() string {
+	if w.name == byLine {
+		return api.ByCall
+	}
+	return w.name
+}
 
 // kind is the way's name without a robot's number.
 func (w *way) kind() string {
@@ -48,7 +58,7 @@ func (w *way) kind() string {
 
 // title is the way's name in a warning.
 func (w *way) title() alerts.Text {
-	zh := map[string]string{api.BySMS: "短信", api.ByCall: "电话", api.ByWebhook: "短信平台（webhook）", byLoudspeaker: "大喇叭"}
+	zh := map[string]string{api.BySMS: "短信", api.ByCall: "电话", byLine: "电话线路", api.ByWebhook: "短信平台（webhook）", byLoudspeaker: "大喇叭"}
 	return alerts.Text{Zh: cmp.Or(zh[w.name], "工作群（"+w.name+"）"), En: w.name}
 }
 
@@ -97,7 +107,10 @@ func (n *Notifier) openWays(c channels) {
 		})
 		n.tester.Attach(n.modem)
 		n.addWay(api.BySMS, 2, sender{api.BySMS, n.sendText})
-		n.addWay(api.ByCall, 1, sender{api.ByCall, n.call})
+		n.addWay(api.ByCall, 1, sender{api.ByCall, n.call}).lines = 1
+	}
+	if c.line != nil {
+		n.openLine(*c.line)
 	}
 	for k, r := range c.robots {
 		if r != nil {
@@ -134,56 +147,6 @@ func (n *Notifier) sendText(ctx context.Context, m notifiers.Message) error {
 	return fromModem(n.modem.Send(ctx, m.To, m.Text, valid))
 }
 
-// errNoAnswer ends a call that nobody picked up. It is not tried again: the next wave may call the person by name.
-var errNoAnswer = fmt.Errorf("%w: nobody picked up", notifiers.ErrPermanent)
-
-// ringing is the modem's call in progress.
-type ringing struct {
-	notifiers.Message
-	hangUp  context.CancelFunc
-	gaveWay bool // it was hung up for a confirmed alarm
-}
-
-// hangUpLocked ends a call to somebody who has answered meanwhile by another way: the next person is waiting for the line.
-func (n *Notifier) hangUpLocked() {
-	k := keyOf(n.ringing.Message)
-	if n.ringing.hangUp == nil || n.ringing.Ended || isPlace(k.Person) {
-		return
-	}
-	a := n.alarms[k.Incident]
-	if a != nil && !a.Answers[k.Person].Event.IsZero() && !slices.ContainsFunc(a.summoned, func(s summoned) bool { return s.who.Person == k.Person }) {
-		n.ringing.hangUp()
-	}
-}
-
-// call rings a person, and takes the key that he presses as his answer.
-func (n *Notifier) call(ctx context.Context, m notifiers.Message) error {
-	defer n.tester.GiveWay()()
-	calling, hangUp := context.WithCancel(ctx)
-	defer hangUp()
-	n.mu.Lock()
-	n.ringing = ringing{Message: m, hangUp: hangUp}
-	n.mu.Unlock()
-	out, err := n.modem.Call(calling, m.To, m.Text)
-	n.mu.Lock()
-	gaveWay := n.ringing.gaveWay
-	n.ringing = ringing{}
-	n.mu.Unlock()
-	switch {
-	case err != nil && gaveWay:
-		return errGaveWay
-	case err != nil && calling.Err() != nil && ctx.Err() == nil:
-		return errNoAnswer
-	case err != nil:
-		return fromModem(err)
-	case !out.PickedUp:
-		return errNoAnswer
-	case out.Key != 0 && !m.Ended:
-		n.onKey(ctx, keyOf(m), out.Key == '1')
-	}
-	return nil
-}
-
 func fromModem(err error) error {
 	if errors.Is(err, modem.ErrPermanent) {
 		return fmt.Errorf("%w: %v", notifiers.ErrPermanent, err)
@@ -197,6 +160,9 @@ func (n *Notifier) worksLocked(name string) bool {
 	if w == nil || time.Since(w.failedAt) < brokenFor {
 		return false
 	}
+	if name == byLine {
+		return n.lineSays(phrases.Call{Then: phrases.Keys}) && n.withinBudgetLocked(name, true)
+	}
 	return name != api.BySMS || n.modem.Fault() == nil && n.withinBudgetLocked(name, true)
 }
 
@@ -206,6 +172,9 @@ func (n *Notifier) warnings() []alerts.Text {
 	for _, who := range n.strangers() {
 		out = append(out, alerts.Textf("%s：名册里没有 %s，不会通知此人。请写 hive people list 列出的编号，不要写姓名",
 			"%s: %s is in no register of people and will not be notified; write the id that hive people list shows, not the name", n.cfg.Settings.Contacts, who))
+	}
+	for _, t := range n.lineTroubles() {
+		out = append(out, t.Text)
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()

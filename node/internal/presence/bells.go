@@ -32,6 +32,7 @@ const (
 // bells says how one station can ring telephones.
 type bells struct {
 	texts     bool
+	calls     bool            // by a SIP line
 	listening map[uint32]bool // marks of those whose push app is connected
 	shortages []api.Shortage  // without their station
 	at        time.Time
@@ -45,6 +46,7 @@ type bellsForm struct {
 	Texts     bool        `cbor:"1,keyasint,omitempty"`
 	Listening []byte      `cbor:"2,keyasint,omitempty"` // marks, big-endian
 	Shortages [][2]string `cbor:"3,keyasint,omitempty"` // way and what
+	Calls     bool        `cbor:"4,keyasint,omitempty"`
 }
 
 // bellTable has the bells of all stations that announce any. A station without any announces nothing.
@@ -64,7 +66,7 @@ func (t *bellTable) merge(from alerts.StationID, b []byte) error {
 	if err := wire.Tolerant.Unmarshal(b, &f); err != nil || len(f.Listening)%4 != 0 {
 		return fmt.Errorf("%w: bells", wire.ErrMalformed)
 	}
-	of := bells{texts: f.Texts, listening: make(map[uint32]bool, len(f.Listening)/4), at: time.Now()}
+	of := bells{texts: f.Texts, calls: f.Calls, listening: make(map[uint32]bool, len(f.Listening)/4), at: time.Now()}
 	for mark := range slices.Chunk(f.Listening, 4) {
 		of.listening[binary.BigEndian.Uint32(mark)] = true
 	}
@@ -86,11 +88,11 @@ func (t *bellTable) merge(from alerts.StationID, b []byte) error {
 func (t *bellTable) due(to []string) []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	idle, since := !t.own.texts && len(t.own.listening)+len(t.own.shortages) == 0, time.Since(t.sentAt)
+	idle, since := !t.own.texts && !t.own.calls && len(t.own.listening)+len(t.own.shortages) == 0, time.Since(t.sentAt)
 	if idle && t.sent == nil || since < time.Duration(len(t.own.listening))*bellsPause {
 		return nil
 	}
-	f := bellsForm{Texts: t.own.texts}
+	f := bellsForm{Texts: t.own.texts, Calls: t.own.calls}
 	for _, s := range t.own.shortages {
 		f.Shortages = append(f.Shortages, [2]string{s.Way, s.What})
 	}
@@ -125,6 +127,13 @@ func (t *Tracker) SetTexting(yes bool) {
 	t.bells.own.texts = yes
 }
 
+// SetCalling says whether this station can call by a SIP line now.
+func (t *Tracker) SetCalling(yes bool) {
+	t.bells.mu.Lock()
+	defer t.bells.mu.Unlock()
+	t.bells.own.calls = yes
+}
+
 // SetShortages says which of this station's budgets and shares run low or are used up.
 func (t *Tracker) SetShortages(all []api.Shortage) {
 	t.bells.mu.Lock()
@@ -155,11 +164,11 @@ func (t *Tracker) SetListening(people []alerts.PersonID) {
 	t.bells.own.listening = marks
 }
 
-// Texting returns the other stations that can send texts. Only a station where a dispatcher watches, or that notifies people
+// Senders returns the other stations that can text or call. Only a station where a dispatcher watches, or that notifies people
 // itself, is told of them.
-func (t *Tracker) Texting() (out []alerts.StationID) {
+func (t *Tracker) Senders() (out []alerts.StationID) {
 	for station, b := range t.bells.current(t.self.Station, func(alerts.StationID) bool { return true }) {
-		if b.texts && station != t.self.Station {
+		if (b.texts || b.calls) && station != t.self.Station {
 			out = append(out, station)
 		}
 	}
@@ -173,6 +182,7 @@ type countyBells struct {
 	all       map[alerts.StationID]bells
 	atPosts   []map[uint32]bool // who listens at each post where anybody does
 	postTexts bool
+	postCalls bool
 }
 
 func (t *Tracker) bellsNow(alive map[alerts.StationID]bool) countyBells {
@@ -180,17 +190,19 @@ func (t *Tracker) bellsNow(alive map[alerts.StationID]bool) countyBells {
 	for _, m := range t.peer.Members() {
 		if b, ok := c.all[m.Station]; ok && m.Kind.Trusted() {
 			c.postTexts, c.atPosts = c.postTexts || b.texts, append(c.atPosts, b.listening)
+			c.postCalls = c.postCalls || b.calls
 		}
 	}
 	c.atPosts = slices.DeleteFunc(c.atPosts, func(marks map[uint32]bool) bool { return len(marks) == 0 })
 	return c
 }
 
-// of reports whether some station can text a person, and whether he has any bell.
-func (c *countyBells) of(home alerts.StationID, id alerts.PersonID) (text, bell bool) {
+// of reports whether some station can text a person, and whether he has any bell. A line alone is one only for a red alarm.
+func (c *countyBells) of(home alerts.StationID, id alerts.PersonID, red bool) (text, bell bool) {
 	t, own := c.t, c.all[home]
 	text = (c.postTexts || own.texts) && t.people.Number(id) != "" || c.all[t.self.Station].texts && t.notifier.Lists(id)
-	if bell = text; !bell && len(c.atPosts)+len(own.listening) > 0 {
+	bell = text || red && c.postCalls && t.people.Number(id) != ""
+	if !bell && len(c.atPosts)+len(own.listening) > 0 {
 		mark := markOf(id)
 		bell = own.listening[mark] || slices.ContainsFunc(c.atPosts, func(marks map[uint32]bool) bool { return marks[mark] })
 	}
@@ -200,7 +212,7 @@ func (c *countyBells) of(home alerts.StationID, id alerts.PersonID) (text, bell 
 // anywhere is false if of finds no bell for anybody.
 func (c *countyBells) anywhere() bool {
 	for _, b := range c.all {
-		if b.texts || len(b.listening) > 0 {
+		if b.texts || b.calls || len(b.listening) > 0 {
 			return true
 		}
 	}
@@ -210,7 +222,7 @@ func (c *countyBells) anywhere() bool {
 // anyAt is false if of finds no bell for anybody of a home.
 func (c *countyBells) anyAt(home alerts.StationID) bool {
 	own := c.all[home]
-	return c.postTexts || own.texts || c.all[c.t.self.Station].texts || len(c.atPosts)+len(own.listening) > 0
+	return c.postTexts || c.postCalls || own.texts || c.all[c.t.self.Station].texts || len(c.atPosts)+len(own.listening) > 0
 }
 
 // shareBells announces this station's bells to the posts and centres that watch.

@@ -163,12 +163,17 @@ func (r *deliveryTracker) sentBy(in alerts.IncidentID, key deliveryKey) (out []a
 	defer r.mu.Unlock()
 	if one := r.incidents[in]; one != nil {
 		for station, of := range one.rows {
-			if station != r.self && of[key].Rung == alerts.DeliverySent {
+			if station != r.self && wentOut(of[key]) {
 				out = append(out, station)
 			}
 		}
 	}
 	return out
+}
+
+// wentOut reports whether a message was sent, or a number dialled.
+func wentOut(row api.DeliveryUpdate) bool {
+	return row.Rung == alerts.DeliverySent || slices.Contains([]string{api.BellRinging, api.BellBusy, api.BellNoAnswer, api.BellWrongNumber}, row.Reason)
 }
 
 // rows returns all rows of an incident from all stations.

@@ -54,11 +54,15 @@ func (b *Budget) Spend(way string, in alerts.IncidentID, from Source) {
 	}
 }
 
-// Refund takes back a message of a limited source that was broken off.
+// Refund takes back a message that was broken off or never sent.
 func (b *Budget) Refund(way string, in alerts.IncidentID, from Source) {
-	if c := b.charge(way, in, from); c != nil && c.Messages > 0 && b.Used[way] > 0 {
+	c := b.charge(way, in, from)
+	if b.Used[way] == 0 || from.Limited() && (c == nil || c.Messages == 0) { // it was counted yesterday
+		return
+	}
+	b.Used[way]--
+	if c != nil {
 		c.Messages--
-		b.Used[way]--
 	}
 }
 

@@ -1,0 +1,170 @@
+package notify
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/phrases"
+	"hivemesh/node/internal/sipline"
+)
+
+// gateway stands for the line and its recordings in virtual time; package sipline is tested against real peers. A sample of its
+// sound is a letter.
+type gateway struct {
+	mu      sync.Mutex
+	cfg     sipline.Config
+	down    bool
+	refuses bool
+	lacks   []phrases.Word
+	calls   []*lineCall
+}
+
+// lineCall rings for 35 seconds, unless it is picked up.
+type lineCall struct {
+	to, said string
+	ended    bool
+	acts     chan rune // 'p' picks up and listens, '1' and '2' are keys
+}
+
+func withALine(t *testing.T, lines int, modem string, f func(*post, *gateway)) {
+	atThePost(t, func(p *post) {
+		p.gateway, p.settings = &gateway{}, config.Notifiers{SMS: modem, SIP: &config.SIP{Lines: lines}}
+		p.restart()
+		f(p, p.gateway)
+	})
+}
+
+func (g *gateway) locked(f func()) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	f()
+}
+
+func (g *gateway) open(cfg sipline.Config) Dialler {
+	g.cfg = cfg
+	return g
+}
+
+func (*gateway) Close() error { return nil }
+
+func (g *gateway) Condition() (c sipline.Condition) {
+	g.locked(func() { c.Usable = !g.down })
+	return c
+}
+
+func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state sipline.State, err error) {
+	c, last := &lineCall{to: to, said: heard(s.Say), acts: make(chan rune, 2)}, []int16(nil)
+	g.locked(func() {
+		if g.refuses {
+			err = errors.New("403")
+		} else {
+			g.calls = append(g.calls, c)
+		}
+	})
+	if err != nil {
+		return sipline.NoAnswer, err
+	}
+	defer g.locked(func() { c.ended, c.said = true, c.said+heard(last) })
+	s.OnState(sipline.Ringing)
+	for state = sipline.NoAnswer; ; state = sipline.HeardOut {
+		select {
+		case act := <-c.acts:
+			if act != 'p' {
+				last = s.OnKey(act == '1')
+				return sipline.KeyPressed, nil
+			}
+			s.OnState(sipline.HeardOut)
+		case <-ctx.Done():
+			if state == sipline.HeardOut {
+				last = s.OnStop()
+			}
+			return state, nil
+		case <-time.After(35 * time.Second):
+			return state, nil
+		}
+	}
+}
+
+var spelled = map[phrases.Word]string{phrases.Keys: "keys", phrases.End: "end", phrases.Noted: "noted", phrases.SaidFine: "fine", phrases.HelpHeard: "help"}
+
+func sound(text string) (out []int16) {
+	for _, b := range []byte(text + ".") {
+		out = append(out, int16(b))
+	}
+	return out
+}
+
+func heard(samples []int16) string {
+	var text []byte
+	for _, s := range samples {
+		text = append(text, byte(s))
+	}
+	return string(text)
+}
+
+func (g *gateway) CanSay(c phrases.Call) (can bool) {
+	g.locked(func() {
+		can = !slices.Contains(g.lacks, c.Then) && (!c.Drill || !slices.Contains(g.lacks, phrases.Drill))
+	})
+	return can
+}
+func (*gateway) LacksForCalls() error           { return nil }
+func (*gateway) SayWord(w phrases.Word) []int16 { return sound(spelled[w]) }
+func (*gateway) Say(c phrases.Call) []int16 {
+	text := c.Category + "@" + c.Place.Grid + " " + spelled[c.Then]
+	if c.Support {
+		text = "support " + text
+	}
+	return sound(text)
+}
+
+// lineCalls checks how many calls the line has made, and how many of them go on.
+func (p *post) lineCalls(after time.Duration, made, going int) {
+	p.t.Helper()
+	p.wait(after)
+	p.gateway.mu.Lock()
+	defer p.gateway.mu.Unlock()
+	all := p.gateway.calls
+	if open := slices.DeleteFunc(slices.Clone(all), func(c *lineCall) bool { return c.ended }); len(all) != made || len(open) != going {
+		p.t.Fatalf("the line has made %d calls, of which %d go on; want %d and %d", len(all), len(open), made, going)
+	}
+}
+
+func (p *post) callsTo(who alerts.PersonID) (out []lineCall) {
+	number := p.notifier.numberOf(who)
+	p.gateway.locked(func() {
+		for _, c := range p.gateway.calls {
+			if c.to == number {
+				out = append(out, *c)
+			}
+		}
+	})
+	return out
+}
+
+func (p *post) acts(who alerts.PersonID, act rune) {
+	calls := p.callsTo(who)
+	calls[len(calls)-1].acts <- act
+	p.wait(2 * time.Second)
+}
+
+// wasSaid checks the words of all the line's calls to a person.
+func (p *post) wasSaid(who alerts.PersonID, want ...string) {
+	p.t.Helper()
+	if got := p.callsTo(who); !slices.EqualFunc(got, want, func(c lineCall, said string) bool { return c.said == said }) {
+		p.t.Errorf("the calls to %s are %v, want %q", who, got, want)
+	}
+}
+
+func (p *post) deskSees(in alerts.IncidentID, who alerts.PersonID, want string) {
+	p.t.Helper()
+	if got := p.steps(in, who).Call; got != want {
+		p.t.Errorf("the desk sees the call to %s as %q, want %q", who, got, want)
+	}
+}

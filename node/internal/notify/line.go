@@ -1,0 +1,154 @@
+package notify
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/phrases"
+	"hivemesh/node/internal/sipline"
+	"hivemesh/node/notifiers"
+)
+
+// redialAfter is how long the line leaves a call to the modem after the gateway has not carried it.
+const redialAfter = 15 * time.Second
+
+// Dialler is a sipline.Line. Sockets cannot run in virtual time.
+type Dialler interface {
+	Call(ctx context.Context, to string, s sipline.Speech) (sipline.State, error)
+	Condition() sipline.Condition
+	Close() error
+}
+
+// line is the way that makes many calls at once.
+type line struct {
+	Dialler
+	*way
+	ctx     context.Context
+	stop    context.CancelFunc
+	ended   chan struct{} // one for each call that has ended
+	inUse   int           // calls begun, less those read from ended; for the queue's goroutine only
+	running sync.WaitGroup
+}
+
+func (n *Notifier) openLine(cfg sipline.Config) {
+	w := &way{name: byLine, ahead: cfg.Lines, lines: cfg.Lines}
+	n.line = &line{way: w, ended: make(chan struct{}, cfg.Lines)}
+	n.line.ctx, n.line.stop = context.WithCancel(context.Background())
+	cfg.Log, cfg.OnCall = n.log.Named(byLine), n.onLineCall
+	if n.cfg.OpenLine != nil {
+		n.line.Dialler = n.cfg.OpenLine(cfg)
+	} else {
+		n.line.Dialler = sipline.Open(cfg)
+	}
+	// The queue only keeps the order. Calls outlast its attempts, so dial asks what is wanted and reports what is done.
+	always := func(notifiers.Message) bool { return true }
+	w.queue = notifiers.RunYielding(sender{byLine, n.dial}, n.log, always, n.yields, func(string, notifiers.Outcome) {})
+	n.ways = append(n.ways, w)
+}
+
+func (l *line) close() error {
+	l.stop()
+	err := l.Close()
+	l.running.Wait()
+	return err
+}
+
+// lineSays reports whether the line could make a call now, whatever its budget.
+func (n *Notifier) lineSays(c phrases.Call) bool {
+	return n.line != nil && n.line.Condition().Usable && n.cfg.Voice.CanSay(c)
+}
+
+// lineCallsForLocked reports whether the line can take the summonses of an incident.
+func (n *Notifier) lineCallsForLocked(i *alerts.Incident) bool {
+	return n.lineSays(phrases.Call{Drill: i.Raised.Drill, Then: phrases.Keys}) && n.withinBudgetLocked(byLine, true)
+}
+
+// lineFailed reports whether the gateway has just refused a ladder's call. l may be nil.
+func (l *ladder) lineFailed() bool {
+	return l != nil && l.Steps[api.ByCall] != nil && time.Since(l.Steps[api.ByCall].lineFailedAt) < redialAfter
+}
+
+// dial begins a call, and returns when a line is free: the queue then chooses the next one as late as it can.
+func (n *Notifier) dial(ctx context.Context, m notifiers.Message) error {
+	l := n.line
+	n.mu.Lock()
+	if n.callToLocked(m.To) != nil || !l.Condition().Usable || !n.wantedLocked(l.way, m) {
+		n.mu.Unlock()
+		n.done(l.way, notifiers.Outcome{Message: m, Err: errGaveWay})
+		return nil
+	}
+	calling, r := n.beginCallLocked(l.ctx, l.way, m)
+	n.mu.Unlock()
+	l.running.Go(func() {
+		err := n.callByLine(calling, r)
+		n.done(l.way, notifiers.Outcome{Message: m, Err: err})
+		select {
+		case l.ended <- struct{}{}:
+		case <-l.ctx.Done():
+		}
+	})
+	for l.inUse++; l.inUse >= l.lines; l.inUse-- {
+		select {
+		case <-l.ended:
+		case <-ctx.Done():
+			return nil
+		}
+	}
+	return nil
+}
+
+var errSpeechless = errors.New("the recordings cannot be read")
+
+// callByLine makes a call, and tells the desk how it goes.
+func (n *Notifier) callByLine(ctx context.Context, r *ringing) error {
+	k := keyOf(r.Message)
+	state, err := sipline.NoAnswer, errSpeechless
+	if speech := n.speechOf(r); len(speech.Say) > 0 {
+		state, err = n.line.Call(ctx, r.To, speech)
+	}
+	switch stopped := n.endCall(r); {
+	case state == sipline.KeyPressed:
+		return nil
+	case n.line.ctx.Err() != nil:
+		return errGaveWay // it is made after the restart
+	case err != nil:
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		if l := n.ladders[k]; l != nil {
+			l.step(api.ByCall).lineFailedAt = time.Now()
+		}
+		n.reportCall(k, r.Wave, api.BellFailed)
+		return errGaveWay
+	case stopped != nil && state == sipline.NoAnswer:
+		n.reportCall(k, r.Wave, api.BellStopped)
+		return stopped
+	case state == sipline.PickedUp:
+		n.reportCall(k, r.Wave, api.BellHungUp)
+		return stopped
+	default:
+		n.reportCall(k, r.Wave, callSteps[state])
+		return stopped
+	}
+}
+
+// callSteps are the states of a call as the desk reads them. One that was only picked up has no word, as with a modem.
+var callSteps = map[sipline.State]string{
+	sipline.Ringing: api.BellRinging, sipline.Busy: api.BellBusy, sipline.NoAnswer: api.BellNoAnswer,
+	sipline.WrongNumber: api.BellWrongNumber, sipline.HeardOut: api.BellHeardOut,
+}
+
+func (n *Notifier) reportCall(k ladderKey, wave int, step string) {
+	if wave == 0 {
+		return
+	}
+	row := api.DeliveryUpdate{Person: k.Person, Wave: wave, Rung: alerts.DeliveryUnreachable, At: time.Now(), Notifier: api.ByCall, Reason: step}
+	switch step {
+	case "", api.BellHungUp, api.BellHeardOut, api.BellKeyPressed:
+		row.Rung = alerts.DeliverySent
+	}
+	n.cfg.Presence.ReportDelivery(k.Incident, []api.DeliveryUpdate{row})
+}

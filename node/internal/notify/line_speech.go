@@ -1,0 +1,129 @@
+package notify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/phrases"
+	"hivemesh/node/internal/sipline"
+)
+
+// Voice is what the line needs of a phrases.Library.
+type Voice interface {
+	CanSay(phrases.Call) bool
+	Say(phrases.Call) []int16
+	SayWord(phrases.Word) []int16
+	LacksForCalls() error
+}
+
+// wordsFor returns what the line tells a ladder's person: as much as bell.NoticeOf, and then the keys or the ending.
+func (n *Notifier) wordsFor(i *alerts.Incident, l *ladder, ending bell.Ending) phrases.Call {
+	c := phrases.Call{Drill: i.Raised.Drill, Then: phrases.End}
+	switch ending {
+	case "":
+		c.Then, c.Support = phrases.Keys, l.step(api.ByCall).Support && !n.bell.SupportOver(i)
+	case bell.SaidFine:
+		c.Then = phrases.SaidFine
+	}
+	rules := n.bell.County.Rules()
+	discreet := rules.Discreet(i) || rules.Discreet(i.MergeTarget(n.bell.View.Shown))
+	if !discreet && (ending == "" || l.Title == n.bell.NoticeOf(i).Title()) {
+		c.Category, c.Place = i.Raised.Category, i.Raised.Place
+	}
+	return c
+}
+
+// wordsNow is wordsFor at this moment. An incident that is gone has ended.
+func (n *Notifier) wordsNow(k ladderKey) phrases.Call {
+	at := n.cfg.Presence.Whereabouts().Of(k.Person)
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	i, known := n.bell.View.Shown(k.Incident)
+	if l := n.ladders[k]; known && l != nil {
+		return n.wordsFor(i, l, n.endingFor(i, l, at))
+	}
+	return phrases.Call{Then: phrases.End}
+}
+
+// endingNow returns the recording of why it is over for a person, or nil while it is not.
+func (n *Notifier) endingNow(k ladderKey) []int16 {
+	if then := n.wordsNow(k).Then; then != phrases.Keys {
+		return n.cfg.Voice.SayWord(then)
+	}
+	return nil
+}
+
+// speechFor returns the message of a ladder, which takes a key unless it is over.
+func (n *Notifier) speechFor(k ladderKey, wave int, beforeAnswer func()) sipline.Speech {
+	words := n.wordsNow(k)
+	s := sipline.Speech{Say: n.cfg.Voice.Say(words)}
+	if words.Then != phrases.Keys {
+		return s
+	}
+	s.OnKey = func(going bool) []int16 {
+		beforeAnswer()
+		n.reportCall(k, wave, api.BellKeyPressed)
+		if n.onKey(n.line.ctx, k, going) == bell.Going {
+			return n.cfg.Voice.SayWord(phrases.Noted)
+		}
+		return n.endingNow(k)
+	}
+	return s
+}
+
+// speechOf returns what a call says. Somebody who is listening when he is no longer needed is told so: he may be about to set off.
+func (n *Notifier) speechOf(r *ringing) sipline.Speech {
+	k := keyOf(r.Message)
+	s := n.speechFor(k, r.Wave, func() {
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		r.answered = true
+	})
+	s.OnState = func(state sipline.State) { n.reportCall(k, r.Wave, callSteps[state]) }
+	s.OnStop = func() []int16 {
+		n.mu.Lock()
+		enough := errors.Is(r.stopped, errEnough)
+		n.mu.Unlock()
+		if enough {
+			return n.cfg.Voice.SayWord(phrases.End)
+		}
+		return n.endingNow(k)
+	}
+	return s
+}
+
+// onLineCall takes a call to the line as onCall does. Somebody whom the station has called hears his message, and can answer it.
+func (n *Notifier) onLineCall(ctx context.Context, from string) (s sipline.Speech) {
+	forHelp := n.cfg.OnCall(ctx, from, n.returnsCall(from)) != ""
+	if k, wave := n.calledAbout(from); k != (ladderKey{}) {
+		s = n.speechFor(k, wave, func() {})
+	}
+	if forHelp {
+		s.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), s.Say)
+	}
+	return s
+}
+
+// calledAbout returns the ladder that a caller most likely means, or the zero key: an open one before one that is over, one that he
+// has not answered before the others, and then the latest.
+func (n *Notifier) calledAbout(from string) (_ ladderKey, wave int) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	called := slices.DeleteFunc(n.calledLocked(from), func(l *ladder) bool { return isPlace(l.Person) })
+	if len(called) == 0 {
+		return ladderKey{}, 0
+	}
+	unanswered := func(l *ladder) bool {
+		i, known := n.bell.View.Shown(l.Incident)
+		return known && i.MergeTarget(n.bell.View.Shown).Answers[l.Person].Event.IsZero()
+	}
+	l := slices.MinFunc(called, func(a, b *ladder) int {
+		return cmp.Or(trueFirst(a.OverAt.IsZero(), b.OverAt.IsZero()), trueFirst(unanswered(a), unanswered(b)), b.CalledAt.Compare(a.CalledAt))
+	})
+	return l.ladderKey, l.step(api.ByCall).queued.Wave
+}

@@ -1,0 +1,79 @@
+package notify
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/monitor"
+	"hivemesh/node/internal/phrases"
+	"hivemesh/node/internal/sipline"
+)
+
+// LineStatus is the state of a station's SIP line.
+type LineStatus struct {
+	State                   string // api.DeviceNone and the like
+	Lines, Calls, LeftToday int
+}
+
+// Line returns the state of the SIP line.
+func (n *Notifier) Line() LineStatus {
+	set := n.cfg.Settings.SIP
+	if set == nil {
+		return LineStatus{State: api.DeviceNone}
+	}
+	s := LineStatus{State: deviceState(len(n.lineTroubles()) == 0), Lines: set.Lines}
+	if errors.Is(n.lineTrouble(), sipline.ErrStarting) {
+		s.State = api.DeviceStarting
+	}
+	if n.line != nil {
+		s.Calls = n.line.Condition().Calls
+	}
+	size, _ := n.sizeOf(byLine)
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	s.LeftToday = n.budget.Left(byLine, size)
+	return s
+}
+
+// lineTrouble returns why the line that the settings name makes no calls, or nil. It holds no number and no secret.
+func (n *Notifier) lineTrouble() error {
+	switch {
+	case n.line != nil:
+		return n.line.Condition().Trouble
+	case !n.bell.Self.Kind.Trusted():
+		return alerts.Mistakef("只有派出所和中心能接电话线路。请删去 station.yaml 里的 sip", "only a post or centre can have one. Remove sip from station.yaml")
+	}
+	return alerts.Mistakef("读不出密码文件。请在设备上运行 hive config check，改好后重启本站",
+		"its password file cannot be read. Run hive config check on the box, correct the file and restart")
+}
+
+func (n *Notifier) lineTroubles() (out []monitor.Trouble) {
+	if n.cfg.Settings.SIP == nil {
+		return nil
+	}
+	if err := n.lineTrouble(); err != nil && !errors.Is(err, sipline.ErrStarting) {
+		out = append(out, monitor.Trouble{Code: "line_fails", Text: alerts.Textf("电话线路有故障：%v。", "The telephone line does not work: %v.", err)})
+	}
+	if err := n.cfg.Voice.LacksForCalls(); err != nil && n.bell.Self.Kind.Trusted() {
+		out = append(out, monitor.Trouble{Code: "line_lacks_phrases", Text: alerts.Textf("电话线路没有启用：%v。", "The telephone line is not used: %v.", err)})
+	}
+	return out
+}
+
+// TestCall calls a number by the line that the settings name, outside the budget, and asks for a key.
+func (n *Notifier) TestCall(ctx context.Context, number string, onState func(sipline.State)) (sipline.State, error) {
+	if n.line == nil {
+		return sipline.NoAnswer, n.lineTrouble()
+	}
+	voice := n.cfg.Voice
+	if err := voice.LacksForCalls(); err != nil {
+		return sipline.NoAnswer, err
+	}
+	return n.line.Call(ctx, number, sipline.Speech{
+		Say: slices.Concat(voice.SayWord(phrases.Drill), voice.SayWord(phrases.Keys)), OnState: onState,
+		OnKey: func(bool) []int16 { return nil },
+	})
+}

@@ -1,0 +1,234 @@
+package notify
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/wire"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/phrases"
+	"hivemesh/node/internal/roomtest"
+)
+
+const (
+	fireCall = "fire@xinzhuang keys."
+	fireEnd  = "fire@xinzhuang end."
+	// dialled is when the calls of a post without a modem have begun.
+	dialled = textAfter + 2*time.Second
+)
+
+func TestThirtyTelephonesRingAtOnceUntilTheAlarmEnds(t *testing.T) {
+	withALine(t, 80, "modem", func(p *post, _ *gateway) {
+		p.module.SetDelay(2 * time.Second)
+		ids := p.volunteers(40)
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.lineCalls(textAfter+callAfter, 0, 0)
+		p.lineCalls(time.Second, 30, 30)
+		p.deskSees(in, ids[29], api.BellRinging)
+		p.deskSees(in, ids[30], api.BellNotNearest)
+
+		p.acts(ids[0], '1')
+		p.acts(ids[1], '2')
+		p.acts(ids[2], 'p')
+		p.Record(roomtest.Box, ids[3], in, &alerts.Responded{Step: alerts.KindDeclined})
+		p.change(api.PersonChange{ID: ids[4], Phone: new("")})
+		p.lineCalls(2*time.Second, 30, 26)
+		p.answered(in, ids[0], alerts.KindAccepted)
+		p.answered(in, ids[1], alerts.KindDeclined)
+		p.answered(in, ids[2], "")
+		p.deskSees(in, ids[0], api.BellKeyPressed)
+		p.deskSees(in, ids[2], api.BellHeardOut)
+		p.deskSees(in, ids[3], api.BellStopped)
+
+		p.desk(in, &alerts.StoodDown{})
+		p.lineCalls(2*time.Second, 31, 1)
+		p.wasSaid(ids[0], fireCall+"noted.", fireEnd)
+		p.wasSaid(ids[2], fireCall+"end.")
+		p.lineCalls(3*time.Minute, 31, 0)
+		if _, calls := p.count(ids[:4]); calls > 0 {
+			t.Errorf("the modem made %d calls too", calls)
+		}
+	})
+}
+
+func TestTheLineStopsWhileEnoughAreComing(t *testing.T) {
+	withALine(t, 5, "", func(p *post, _ *gateway) {
+		ids := p.volunteers(20)
+		in := p.Raise(alerts.Raised{Category: "missing", Grade: alerts.Grade1})
+		p.lineCalls(dialled, 5, 5)
+		p.acts(ids[0], 'p')
+		for _, id := range []alerts.PersonID{"vol-lin", "inf-he", "leader-zhang"} {
+			p.Record(roomtest.Box, id, in, &alerts.Responded{Step: alerts.KindAccepted})
+		}
+		p.lineCalls(3*time.Second, 5, 0)
+		p.wasSaid(ids[0], "missing@xinzhuang keys.end.")
+		p.deskSees(in, ids[7], api.BellEnough)
+		if left := p.notifier.Line().LeftToday; left != config.DefaultLineCallsPerDay-5 {
+			t.Errorf("%d calls are left after five", left)
+		}
+		p.Record(roomtest.Box, "vol-lin", in, &alerts.Responded{Step: alerts.KindDeclined})
+		p.lineCalls(3*time.Second, 10, 5)
+	})
+}
+
+func TestTheModemCallsWhenTheLineCannot(t *testing.T) {
+	for name, spoil := range map[string]func(*post, *gateway){
+		"down":      func(_ *post, g *gateway) { g.down = true },
+		"refuses":   func(_ *post, g *gateway) { g.refuses = true },
+		"no keys":   func(_ *post, g *gateway) { g.lacks = []phrases.Word{phrases.Keys} },
+		"no drill":  func(_ *post, g *gateway) { g.lacks = []phrases.Word{phrases.Drill} },
+		"no budget": func(p *post, _ *gateway) { p.settings.SIP.CallsPerDay = new(0) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			withALine(t, 30, "modem", func(p *post, g *gateway) {
+				g.locked(func() { spoil(p, g) })
+				ids := p.volunteers(40)
+				p.Raise(alerts.Raised{Category: "fire", Drill: true, TestNotifiers: true})
+				p.lineCalls(3*time.Minute, 0, 0)
+				if _, calls := p.count(ids[:maxCalls]); calls != maxCalls {
+					t.Errorf("the modem called %d of the first", calls)
+				}
+				g.locked(func() { g.down, g.refuses, g.lacks, p.settings.SIP.CallsPerDay = false, false, nil, nil })
+				p.lineCalls(redialAfter+time.Second, maxLineCalls-maxCalls, maxLineCalls-maxCalls)
+			})
+		})
+	}
+}
+
+func TestAModemLeavesTheCallsToAnotherStationsLineWhileItHearsFromIt(t *testing.T) {
+	atThePost(t, func(p *post) {
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		b, _ := wire.Canonical.Marshal(claim{Incident: in, Line: true})
+		for range 20 {
+			p.wait(claimEvery)
+			p.notifier.receiveClaim("", roomtest.OtherPost, b)
+		}
+		p.gets("vol-gao", 0, fireText)
+		before := p.phone("vol-gao").Calls()
+		p.wait(claimFor + 5*time.Second)
+		if after := p.phone("vol-gao").Calls(); before != 0 || after != 1 {
+			t.Errorf("the modem made %d calls before the cut, and %d after it", before, after)
+		}
+	})
+}
+
+func TestWithoutAModemCallsAndEndsWaitForTheLine(t *testing.T) {
+	withALine(t, 30, "", func(p *post, g *gateway) {
+		down := func(is bool) { g.locked(func() { g.down = is }) }
+		down(true)
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.lineCalls(dialled, 0, 0)
+		p.deskSees(in, "vol-gao", api.BellFailed)
+		down(false)
+		p.lineCalls(time.Second, 1, 1)
+		p.restart() // which breaks the call off
+		p.lineCalls(dialled, 2, 1)
+		p.acts("vol-gao", '1')
+		p.restart()
+		down(true)
+		p.desk(in, &alerts.StoodDown{})
+		p.lineCalls(time.Minute, 2, 0)
+		down(false)
+		p.wait(2 * time.Minute)
+		p.wasSaid("vol-gao", fireCall, fireCall+"noted.", fireEnd)
+	})
+}
+
+func TestTwoAlarmsAreCalledInTurnAndRingingBackAnswersEach(t *testing.T) {
+	withALine(t, 30, "", func(p *post, g *gateway) {
+		first := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(time.Second)
+		second := p.Raise(alerts.Raised{Category: "missing", Grade: alerts.Grade1})
+		p.lineCalls(20*time.Second, 1, 1)
+		p.lineCalls(70*time.Second, 2, 0)
+		p.deskSees(first, "vol-gao", api.BellNoAnswer)
+		for k, want := range []string{"missing@xinzhuang keys.", fireCall} {
+			s := g.cfg.OnCall(t.Context(), "+8613800000001")
+			if heard(s.Say) != want {
+				t.Fatalf("he rang back and heard %q, want %q", heard(s.Say), want)
+			}
+			s.OnKey(k == 1)
+			p.wait(time.Second)
+		}
+		p.answered(first, "vol-gao", alerts.KindAccepted)
+		p.answered(second, "vol-gao", alerts.KindDeclined)
+		p.deskSees(first, "vol-gao", api.BellKeyPressed)
+		if s := g.cfg.OnCall(t.Context(), "13700000000"); len(s.Say) > 0 || len(p.rings) != 1 {
+			t.Errorf("a stranger heard %q, and %d calls were passed on", heard(s.Say), len(p.rings))
+		}
+	})
+}
+
+func TestACallGoesOnThroughAMergeAndStopsAtASeal(t *testing.T) {
+	withALine(t, 30, "", func(p *post, g *gateway) {
+		officer := p.police(1)[0]
+		twin, whole := p.Raise(alerts.Raised{Category: "fire"}), p.Raise(alerts.Raised{Category: "emergency", Grade: alerts.Grade2})
+		p.lineCalls(dialled, 2, 2)
+		p.desk(twin, &alerts.Merged{Into: whole})
+		p.lineCalls(2*time.Second, 2, 2)
+		p.acts("vol-gao", '2')
+		p.acts(officer, '2')
+		p.answered(whole, "vol-gao", alerts.KindDeclined)
+		p.desk(whole, &alerts.StoodDown{})
+
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.lineCalls(dialled, 4, 2)
+		b := &alerts.Corrected{Category: "domestic_violence"}
+		i, _ := p.View.Shown(in)
+		p.Rules.CompleteCorrected(b, i)
+		p.desk(in, b)
+		p.lineCalls(time.Second, 4, 0)
+		for who, want := range map[alerts.PersonID]string{"vol-gao": "@ end.", officer: "@ keys."} {
+			if got := heard(g.cfg.OnCall(t.Context(), p.notifier.numberOf(who)).Say); got != want {
+				t.Errorf("%s rang back and heard %q, want %q", who, got, want)
+			}
+		}
+	})
+}
+
+func TestAConfirmedAlarmTakesOnlyTheLinesThatItNeeds(t *testing.T) {
+	withALine(t, 4, "", func(p *post, _ *gateway) {
+		ids := p.police(8)
+		p.report(prankster, "fire")
+		p.lineCalls(dialled, 4, 4)
+		in := p.Raise(alerts.Raised{Category: "missing", Grade: alerts.Grade1})
+		for _, id := range ids[1:] {
+			p.Record(roomtest.Box, id, in, &alerts.Responded{Step: alerts.KindDeclined})
+		}
+		p.wait(dialled + time.Second)
+		p.deskSees(in, "vol-gao", api.BellRinging)
+		p.deskSees(in, ids[0], api.BellRinging)
+		p.wasSaid(ids[1], fireCall)
+		if p.callsTo(ids[1])[0].ended {
+			t.Error("a call was ended whose line nobody needed")
+		}
+	})
+}
+
+func TestTheLineCallsForSupport(t *testing.T) {
+	withALine(t, 30, "", func(p *post, _ *gateway) {
+		ids := p.police(5)
+		in := p.Raise(alerts.Raised{Category: "dispute"})
+		p.desk(in, &alerts.Assigned{Person: "officer-wang"})
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
+		p.lineCalls(dialled, 5, 5)
+		p.acts(ids[0], '1')
+		p.wasSaid(ids[0], "support dispute@xinzhuang keys.noted.")
+	})
+}
+
+func TestThePasswordAsPeopleSaveIt(t *testing.T) {
+	for saved, good := range map[string]bool{"a b\n": true, "\ufeffa b\r\n\r\n": true, "\xff\xfea\x00 \x00b\x00": true, "\n": false, "hive\na b": false} {
+		set := &config.SIP{Secret: filepath.Join(t.TempDir(), "sip.secret")}
+		if err := os.WriteFile(set.Secret, []byte(saved), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if c, err := readLine(set); (err == nil) != good || good && c.Password != "a b" {
+			t.Errorf("%q: %+v, %v", saved, c, err)
+		}
+	}
+}
