@@ -5,7 +5,7 @@
   import { isGood } from '../../lib/geo/fix';
   import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { bellWords, besideWords, isSilent, reachOf, stateWords } from './rung';
+  import { bellWords, besideWords, callCounts, hasCall, isSilent, reachOf, stateWords } from './rung';
 
   // The delivery status for each person. The station deletes it when the incident is archived.
   const { desk, incident: i, call }: { desk: Desk; incident: Shown; /** while people can be called */ call: ((person: string) => void) | undefined } = $props();
@@ -16,6 +16,7 @@
   const called = $derived(deliveries?.people.filter((p) => reachOf(p) !== 'missed') ?? []);
   const unreached = $derived(deliveries?.people.filter((p) => reachOf(p) === 'missed') ?? []);
   const unconfirmed = $derived(over ? called.filter((p) => p.state !== 'released') : []);
+  const counts = $derived(callCounts(deliveries?.people ?? []));
 </script>
 
 {#if deliveries && (deliveries.people.length || i.alarm)}
@@ -25,6 +26,9 @@
     </p>
   {:else if unreached.length}
     <p class="notice">{say('delivery.unreached', { n: unreached.length })}</p>
+  {/if}
+  {#if counts.length}
+    <p class="calls figures"><strong>{say('rung.calls')}</strong>{#each counts as words (words)}<span>{words}</span>{/each}</p>
   {/if}
   <table aria-label={say('delivery.title')}>
     <thead>
@@ -43,7 +47,11 @@
             {#if call && isSilent(p)}
               <button type="button" onclick={() => call(p.person)} aria-label={say('delivery.call.who', { who: county.nameOf(p.person) })}>{say('delivery.call')}</button>
             {/if}
-            {#if p.bell}<p class="bell">{bellWords(p).join(' · ')}</p>{/if}
+            {#if hasCall(p)}
+              <p class="bell"><strong>{bellWords(p, ['call'])[0]}</strong> {bellWords(p, ['push', 'sms', 'webhook']).join(' · ')}</p>
+            {:else if p.bell}
+              <p class="bell">{bellWords(p).join(' · ')}</p>
+            {/if}
           </td>
         </tr>
       {:else}
@@ -57,6 +65,12 @@
 <style>
   .notice {
     margin: 4px 0;
+  }
+  .calls {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1em;
+    margin: 8px 6px;
   }
   table {
     width: 100%;
@@ -85,6 +99,10 @@
   .bell {
     color: var(--quiet);
     font-weight: 400;
+  }
+  .bell strong {
+    margin-right: 6px;
+    color: var(--ink);
   }
   .quiet {
     margin-left: 6px;

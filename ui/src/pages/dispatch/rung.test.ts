@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Candidate, DeliveryStatus, Shown } from '../../lib/api/api';
 import { candidateWords, isReady } from './candidates.svelte';
-import { bellWords, besideWords, callsByName, isSilent, reachOf, stateWords } from './rung';
+import { bellWords, besideWords, callCounts, callsByName, isSilent, reachOf, stateWords } from './rung';
 
 const row = (more: Partial<DeliveryStatus>): DeliveryStatus => ({ person: 'xu', wave: 1, state: 'sent', at: '', ...more });
 const line = (p: DeliveryStatus): string[] => [stateWords(p), ...besideWords(p), ...bellWords(p)];
@@ -32,7 +32,7 @@ describe('a row of the delivery table', () => {
   });
 
   it('has words for every outcome that the station documents, and survives a new one', () => {
-    const known = 'sent waiting quiet_hours day_off no_number landline not_nearest budget share alike enough carrier_failed carrier_full no_answer'.split(' ');
+    const known = 'sent waiting quiet_hours day_off no_number landline not_nearest budget share alike enough carrier_failed carrier_full no_answer ringing busy wrong_number hung_up heard_out key_pressed stopped'.split(' ');
     const words = [...known, 'jammed'].flatMap((call) => bellWords(row({ bell: { call } })));
     expect(new Set(words).size).toBe(known.length + 1);
     expect(words.pop()).toBe('电话：情况不明');
@@ -40,6 +40,11 @@ describe('a row of the delivery table', () => {
 
   it('does not go on waiting to ring somebody who has answered', () => {
     expect(bellWords(row({ answer: 'accepted', bell: { sms: 'sent', call: 'waiting' } }))).toEqual(['短信：已发出']);
+  });
+
+  it('counts the calls by outcome, without those never made or ended by an answer', () => {
+    const rows = ['busy', 'ringing', 'not_nearest', 'heard_out', 'ringing'].map((call) => row({ bell: { call } }));
+    expect(callCounts([...rows, row({}), row({ answer: 'declined', bell: { call: 'ringing' } })])).toEqual(['正在响铃 2 人', '听完了，没按键 1 人', '占线或拒接 1 人']);
   });
 
   it('names the notifier of a station that sends no steps', () => {

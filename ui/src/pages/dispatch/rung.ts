@@ -38,19 +38,32 @@ export function besideWords({ carrier, reason, bell }: DeliveryStatus): string[]
 }
 
 /** What became of each way that was tried. None says "reached": only a page's receipt or an answer proves that. */
-export function bellWords({ bell, answer }: DeliveryStatus): string[] {
-  return ways.flatMap((way) => {
-    const outcome = bell?.[way];
-    if (answer && outcome === 'waiting') return []; // the answer has taken it from the queue
+export function bellWords(p: DeliveryStatus, of: readonly Way[] = ways): string[] {
+  return of.flatMap((way) => {
+    const outcome = outcomeOf(p, way);
     return outcome ? [say('rung.step', { how: sayName('notifier', way), what: outcomeWords(way, outcome) })] : [];
   });
 }
 
+/** How a call that was made or queued can stand, those under way first. */
+const callOutcomes = ['waiting', 'ringing', 'sent', 'key_pressed', 'heard_out', 'hung_up', 'no_answer', 'busy', 'wrong_number', 'carrier_failed', 'stopped'];
+
+/** Whether a call to a person was made or queued. */
+export const hasCall = (p: DeliveryStatus): boolean => callOutcomes.includes(outcomeOf(p, 'call') ?? '');
+
+/** How many calls have each outcome. */
+export function callCounts(people: DeliveryStatus[]): string[] {
+  return callOutcomes.flatMap((outcome) => {
+    const n = people.filter((p) => outcomeOf(p, 'call') === outcome).length;
+    return n ? [say('rung.count', { what: outcomeWords('call', outcome), n })] : [];
+  });
+}
+
+function outcomeOf({ bell, answer }: DeliveryStatus, way: Way): string | undefined {
+  const outcome = bell?.[way];
+  return answer && (outcome === 'waiting' || outcome === 'ringing') ? undefined : outcome; // the answer ends both
+}
+
 function outcomeWords(way: Way, outcome: string): string {
-  if (outcome === 'sent') return say(way === 'call' ? 'rung.picked_up' : 'rung.sent');
-  if (outcome === 'waiting') return say('rung.waiting');
-  // Far fewer people are called than texted.
-  if (outcome === 'not_nearest' && way === 'call') return say('rung.not_first');
-  const key = `missed.${outcome}`;
-  return say(isKey(key) ? key : 'rung.unknown');
+  return say([`rung.${way}.${outcome}`, `rung.${outcome}`, `missed.${outcome}`].find(isKey) ?? 'rung.unknown');
 }
