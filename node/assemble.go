@@ -189,6 +189,10 @@ func (n *Node) newHealth() {
 		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
 		ModemSpeaks: n.notifier.ModemTests().Speaks, OperatorTexts: n.notifier.OperatorTexts,
+		Line: func() api.LineReport {
+			l := n.notifier.Line()
+			return api.LineReport{State: l.State, Lines: uint32(l.Lines), LeftToday: uint32(max(l.LeftToday, 0))}
+		},
 		OpenIncidents: n.view.CountOpen, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {
@@ -284,7 +288,7 @@ func (n *Node) newWeb() {
 	}
 	stations := lists.Stations{County: n.county, Registry: n.people, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing, cfg.Retirements = stations, n.pairing, n.retirement
-	cfg.StationHealth, cfg.ModemTests = n.health, n.notifier.ModemTests()
+	cfg.StationHealth, cfg.ModemTests, cfg.LineTests = n.health, n.notifier.ModemTests(), n.notifier.LineTests()
 	cfg.Covered = n.covered
 	cfg.Maintenance = n.maintenance
 	cfg.Factors = n.factors

@@ -63,7 +63,7 @@ var readingRoutes = []string{
 	"/v1/bulletins/{station}?manage=true",
 	"/v1/stations/{station}/status", "/v1/stations/{station}/log", "/v1/stations/{station}/bundle",
 	"/v1/upgrade",
-	"/v1/stations/{station}/modem/test",
+	"/v1/stations/{station}/line/test", "/v1/stations/{station}/modem/test",
 }
 
 // publicRoutes answer everybody alike, so that they are searched once at each station. The last ones are not part of the API.
@@ -78,8 +78,8 @@ var invitedRoutes = []string{"/v1/held", "/v1/enrolments/look", "/v1/slips", "/v
 // previewRoutes are the POSTs that say which incidents a new text would affect, with the route that has the present one.
 var previewRoutes = map[string]string{"/v1/rules/check": "/v1/rules/text", "/v1/rules/form": "/v1/rules/text", "/v1/territory/check": "/v1/territory"}
 
-// unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key, slip, modem or communication test.
-var unansweredRoutes = []string{"/v1/changes/{index}/undo", "/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}", "/v1/slips", "/v1/stations/{station}/modem/test"}
+// unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key, slip, modem, line or communication test.
+var unansweredRoutes = []string{"/v1/changes/{index}/undo", "/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}", "/v1/slips", "/v1/stations/{station}/line/test", "/v1/stations/{station}/modem/test"}
 
 // writingRoutes change something, and answer with no more than how that went.
 var writingRoutes = []string{
@@ -96,7 +96,7 @@ var writingRoutes = []string{
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings", "/v1/stations/{station}/retirement",
 	"/v1/kiosk/heartbeat", "/v1/kiosk/visit", "/v1/incidents/{id}/unlock",
-	"/v1/stations/{station}/modem/test",
+	"/v1/stations/{station}/line/test", "/v1/stations/{station}/modem/test",
 	"/v1/reviews/{key}/reopen",
 	"/v1/stations/{station}/restart", "/v1/stations/{station}/devices",
 	"/v1/bulletins/{station}/notices", "/v1/bulletins/{station}/items/{id}/withdrawal",

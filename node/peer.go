@@ -35,7 +35,7 @@ func (n *Node) gossipHints(file *config.County, format uint64) gossip.Hints {
 		Name: n.identity.Name, Cell: n.identity.Cell, Kind: n.identity.Kind,
 		Mesh: n.cfg.Mesh, HTTP: n.URL(), PID: os.Getpid(),
 		Wired: n.cfg.Links == LinksLAN, Battery: n.cfg.Power == PowerBattery, Format: format,
-		Voter: n.cfg.Candidacy(), Modem: n.cfg.Notifiers.SMS != "",
+		Voter: n.cfg.Candidacy(), Modem: n.cfg.Notifiers.SMS != "" || n.cfg.Notifiers.SIP != nil && n.identity.Kind.Trusted(),
 	}
 	if s, ok := file.Place(n.identity.Station); ok {
 		h.Name, h.Township, h.Point = s.Name, s.Township, &s.Place

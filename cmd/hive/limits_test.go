@@ -195,7 +195,7 @@ var limitSources = map[string]string{
 	"boxes that install at once":                       "alerts MaxWave",
 	"a station's turn to upgrade":                      "node/internal/rollout turnTime",
 	"a request that the installer leaves lying":        "node/internal/rollout installerTime",
-	"tests of one modem":                               "node/internal/modemcheck testsAtOnce testEvery",
+	"tests of one modem or line":                       "node/internal/modemcheck testsAtOnce testEvery",
 	"the wait for the admin's ring in a modem's test":  "node/internal/modemcheck ringWithin",
 	"the end of a box's log":                           "node/internal/maintenance logLines logLineChars",
 	"a debug bundle over the mesh":                     "node/internal/maintenance maxReadingBytes readWithin",

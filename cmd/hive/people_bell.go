@@ -50,12 +50,12 @@ func (c *remote) sayWhomToRing(ctx context.Context, to console, home alerts.Stat
 		}
 	}
 	if len(names) == 0 {
-		fmt.Fprintln(to.err, say("注意：现在没有站点能接这个电话。请技术人员在派出所、中心或此人所属的站点（%s）装上短信模块",
-			"warning: nobody will take the call: set up a modem (carriers.sms) at a post, a centre or %s", home))
+		fmt.Fprintln(to.err, say("注意：现在没有站点能接这个电话。请技术人员在派出所、中心或此人所属的站点（%s）装上短信模块，或给派出所、中心接上电话线路",
+			"warning: nobody will take the call: set up a modem (carriers.sms) at a post, a centre or %s, or a telephone line (carriers.sip) at a post or centre", home))
 		return
 	}
-	fmt.Fprintln(to.err, say("请把下面任一站点的短信模块号码设为此人的一键拨号，并试拨一次：%s",
-		"Put the modem's number of one of these stations on the person's speed dial, and try it: %s", listed(names)))
+	fmt.Fprintln(to.err, say("请把下面任一站点的短信模块或电话线路的号码设为此人的一键拨号，并试拨一次：%s",
+		"Put the number of the modem or telephone line of one of these stations on the person's speed dial, and try it: %s", listed(names)))
 }
 
 // bellOf fetches a person's bell; nil for a kiosk, and where the station does not hold it or runs an older version.

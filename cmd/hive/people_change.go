@@ -40,7 +40,7 @@ type peopleAddCmd struct {
 	Name         string `arg:"" optional:"" help:"The person's name."`
 	Phone        string `help:"Telephone number."`
 	Home         string `help:"Home station." placeholder:"STATION"`
-	Lifeline     string `help:"Home address. A call from the person's number to a station's modem is then a call for help." placeholder:"ADDRESS"`
+	Lifeline     string `help:"Home address. A call from the person's number to a station's modem or line is then a call for help." placeholder:"ADDRESS"`
 	From         string `type:"existingfile" help:"Add everybody on this list, as hive people import does." placeholder:"FILE"`
 }
 
@@ -148,7 +148,7 @@ type peopleChangeCmd struct {
 	Phone        string `help:"New telephone number."`
 	Home         string `help:"New home station." placeholder:"STATION"`
 	Login        string `help:"New login for a desk."`
-	Lifeline     string `xor:"lifeline" help:"Home address. A call from the person's number to a station's modem is then a call for help." placeholder:"ADDRESS"`
+	Lifeline     string `xor:"lifeline" help:"Home address. A call from the person's number to a station's modem or line is then a call for help." placeholder:"ADDRESS"`
 	NoLifeline   bool   `xor:"lifeline" help:"End the lifeline, and erase the home address."`
 }
 

@@ -56,6 +56,10 @@ func printStatus(to console, m api.MeshInfo) {
 	if r := m.Report; r != nil { // an older station has none
 		printSection(to, say("设备", "devices"), headings("站点屏,短信模块,大喇叭,模块语音播报", "kiosk,modem,loudspeaker,modem speaks"),
 			[]string{orDash(r.Kiosk), orDash(r.Modem), orDash(r.Loudspeaker), speechWord(r)})
+		if l := r.Line; l != nil {
+			printSection(to, say("电话线路", "telephone line"), headings("状态,可同时打,今天还能打", "state,lines,calls left today"),
+				[]string{stateWord(l.State), fmt.Sprint(l.Lines), fmt.Sprint(l.LeftToday)})
+		}
 	}
 	printSection(to, say("磁盘", "disk"), headings("空间,剩余 MB,占位文件,写入失败,故障", "room,free MB,ballast,failed writes,trouble"),
 		[]string{stateWord(m.Disk.Level), formatUint(m.Disk.Free >> 20), yesNo(m.Disk.Ballast), formatUint(m.Disk.Failed), troubleCell(m.Disk.Error)})

@@ -51,7 +51,7 @@ const (
 	KioskDown    = "down"
 )
 
-// The states of a modem or loudspeaker.
+// The states of a modem, telephone line or loudspeaker.
 const (
 	DeviceNone     = "none"
 	DeviceStarting = "starting"
@@ -72,6 +72,8 @@ type StationReport struct {
 
 	ModemSpeaks *bool `json:"modem_speaks,omitempty" doc:"absent: it has no modem, or its program is too old to tell and to test the modem"`
 
+	Line *LineReport `json:"line,omitempty" doc:"absent: it has no telephone line"`
+
 	BacksUp    bool          `json:"backs_up,omitempty" doc:"it has a backup folder"`
 	LastBackup *alerts.Stamp `json:"last_backup,omitempty" doc:"when the newest checked backup in that folder was made"`
 
@@ -80,6 +82,13 @@ type StationReport struct {
 	Behind  uint64 `json:"behind" doc:"entries behind its cell's record"`
 	Pending uint32 `json:"pending" doc:"events that wait to be recorded"`
 	Memory  uint64 `json:"memory" doc:"heap bytes of the process"`
+}
+
+// LineReport is the state of a station's telephone line.
+type LineReport struct {
+	State     string `json:"state" enum:"starting,works,fails" doc:"with fails, the station's troubles say why"`
+	Lines     uint32 `json:"lines" doc:"how many calls it can make at once"`
+	LeftToday uint32 `json:"left_today" doc:"calls left in the day's budget"`
 }
 
 // Trouble is something wrong at a station that somebody has to see to.

@@ -28,7 +28,7 @@ type MeshInfo struct {
 // Shortage says that a station can send little or nothing more by one way today.
 type Shortage struct {
 	Station alerts.StationID `json:"station"`
-	Way     string           `json:"way" doc:"sms, call, webhook, robot or loudspeaker"`
+	Way     string           `json:"way" doc:"sms, call, line, webhook, robot or loudspeaker"`
 	What    string           `json:"what" doc:"low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up"`
 }
 

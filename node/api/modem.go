@@ -2,7 +2,7 @@ package api
 
 import "hivemesh/alerts"
 
-// StartModemTest asks a station to test its modem.
+// StartModemTest asks a station to test its modem or telephone line.
 type StartModemTest struct {
 	Phone string `json:"phone" maxLength:"40" doc:"the number of the telephone in the admin's hand; it is neither logged nor stored"`
 }
@@ -17,7 +17,7 @@ const (
 	StepSkipped = "skipped"
 )
 
-// ModemTest is the latest test of a station's modem.
+// ModemTest is the latest test of a station's modem or telephone line.
 type ModemTest struct {
 	ID      string      `json:"id" doc:"empty: there was none since the station started"`
 	Running bool        `json:"running"`
@@ -26,7 +26,7 @@ type ModemTest struct {
 
 // ModemStep is one step of a ModemTest.
 type ModemStep struct {
-	Step  string      `json:"step" doc:"card, network, volte, text, call, speech, key or ring"`
+	Step  string      `json:"step" doc:"card, network, volte, text, call, speech, key or ring; of a line: gateway, ringing, picked_up or key"`
 	Name  alerts.Text `json:"name"`
 	State string      `json:"state" enum:"waiting,running,passed,failed,unsure,skipped"`
 	Text  alerts.Text `json:"text" doc:"what to do now, or about the outcome; may be empty"`

@@ -75,13 +75,14 @@ var codesInChinese = map[string]string{
 	"box_no_answer": "这台设备没有应答：可能断电、断网，或者网络太慢。请稍后再试，或请村里检查电源和网线",
 	"box_refuses":   "这台设备没有执行。请刷新后再试",
 
-	// The test of a modem.
-	"being_tested":     "这个模块正在测试。请等它结束，最多几分钟",
+	// The test of a modem or telephone line.
+	"being_tested":     "已经有一个测试在进行。请等它结束，最多几分钟",
 	"is_lifeline":      "这个号码登记了一键电话求助，用它回拨会发出真的求助。请换一部手机",
-	"modem_in_use":     "这个模块正在发真实的短信或电话。请稍后再测",
+	"modem_in_use":     "该站点正在发真实的短信或电话。请稍后再测",
 	"modem_no_answer":  "该站点没有应答：它可能断网了，或者程序是旧版本，升级后才能测试。请在“站点”页查看",
+	"no_line":          "该站点没有接电话线路。请技术人员按手册的“电话线路”一页设置",
 	"no_modem":         "该站点没有配置短信模块。请在“站点”页点“查看设备”，选好短信模块",
-	"tested_too_often": "这个模块测试得太频繁了。请过几分钟再测",
+	"tested_too_often": "测试得太频繁了。请过几分钟再测",
 
 	// The record's verdicts. A live frame has no Chinese, so the screens have words for these too.
 	"busy":       "此人已派往另一件未结警情，请先解除",

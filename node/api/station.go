@@ -41,7 +41,7 @@ type StationView struct {
 	Self     bool               `json:"self"`
 	SeenAt   alerts.Stamp       `json:"seen_at" doc:"when its alive state last changed"`
 	Format   uint64             `json:"format,omitempty" doc:"latest data format that its program supports; a page offers what all stations support"`
-	Modem    bool               `json:"modem,omitempty" doc:"it has a modem and takes calls; it knows a caller if it is a post, a centre or the caller's home"`
+	Modem    bool               `json:"modem,omitempty" doc:"it has a modem or a telephone line, and takes calls; it knows a caller if it is a post, a centre or the caller's home"`
 }
 
 // StationName is what a sign-in page shows of its station.

@@ -66,6 +66,7 @@ type Config struct {
 
 	StationHealth StationHealth // nil: this station does not know it
 	ModemTests    ModemTests    // nil: no modem can be tested from here
+	LineTests     ModemTests    // nil: no telephone line can
 	Maintenance   maintenance   // nil: no station can be looked into from here
 	Covered       CoveredStore  // nil: this station keeps no covered ground
 
@@ -184,6 +185,7 @@ func New(cfg Config) *Server {
 		retirementServer{cfg.Retirements},
 		clockServer{cfg.Clock},
 		modemTestServer{cfg.ModemTests},
+		lineTestServer{modemTestServer{cfg.LineTests}},
 		maintenanceServer{cfg.Maintenance},
 		stationHealthServer{cfg.StationHealth, p.county},
 		coveredServer{cfg.Covered, p.county, p.incidents},

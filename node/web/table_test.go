@@ -200,6 +200,8 @@ func routeTable() map[string]routeRow {
 
 		"POST /v1/stations/{station}/modem/test": same(`{"phone":"13800138000"}`, admins),
 		"GET /v1/stations/{station}/modem/test":  same("", admins),
+		"POST /v1/stations/{station}/line/test":  same(`{"phone":"13800138000"}`, admins),
+		"GET /v1/stations/{station}/line/test":   same("", admins),
 
 		"POST /v1/clock": same(`{"time":"2000-01-01T00:00:00Z"}`, admins),
 

@@ -1,9 +1,10 @@
-// The office sees a real county's stations: a kiosk that sounds, and a box whose plug is pulled.
+// The office sees a real county's stations: a kiosk that sounds, a telephone line, and a box whose plug is pulled.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { allButColours, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { agree, beFirst, password, phone } from './enrol.js';
+import { startGateway } from './gateway.js';
 import { OwnCounty } from './own.js';
 import { shot } from './shots.js';
 
@@ -11,11 +12,15 @@ const failures = [];
 
 let county;
 let browser;
+let gateway;
 before(async () => {
   county = await OwnCounty.start(['hancun-post', 'xinzhuang'], ['xinzhuang']);
+  gateway = await startGateway();
+  await county.configure('hancun-post', gateway.settings);
   browser = await open(county.home);
 });
 after(async () => {
+  gateway?.stop();
   await browser?.close();
   await county?.stop();
 });
@@ -51,6 +56,32 @@ async function signInAgain(page) {
   await page.getByRole('region', { name: '人员名单' }).getByText('于工').waitFor();
 }
 
+/** The admin records what the post's line lacks, and has it call his phone. */
+async function setUpLine(page) {
+  const click = (name) => page.getByRole('button', { name, exact: true }).click();
+  const [post, dialog] = [page.getByRole('article', { name: '韩村镇派出所' }), page.getByRole('dialog')];
+  await post.getByText('缺录音，没有启用').waitFor();
+  assert.doesNotMatch(await page.getByRole('article', { name: '辛屯村站' }).innerText(), /电话/);
+  await shot(page, 'line-unused');
+  await click('去录音');
+  for (const name of ['警情', '按键提示', '不用去了']) {
+    const row = page.getByRole('listitem').filter({ has: page.getByText(name, { exact: true }) });
+    await row.getByText('没录').click();
+    await click('说一段话');
+    await page.getByRole('button', { name: /说完了 [2-7] 秒/ }).click();
+    await click('用这段录音');
+    await row.getByText('已录').waitFor();
+  }
+  await click('站点');
+  await click('试打电话');
+  await dialog.getByLabel('您手边的手机号').fill('13800138000');
+  await click('开始测试');
+  await dialog.getByText('全部通过').waitFor();
+  await shot(page, 'line-test');
+  await page.keyboard.press('Escape');
+  assert.match(await post.innerText(), /电话线路\s*正常\s*可同时打\s*30 个电话\s*今天还能打\s*300 个电话/);
+}
+
 test('the stations page follows a box by itself', async () => {
   const [page, kiosk] = [await device(browser, { viewport: { width: 1280, height: 800 } }, failures), await device(browser, {}, failures)];
   page.on('pageerror', (e) => failures.push(String(e)));
@@ -64,6 +95,7 @@ test('the stations page follows a box by itself', async () => {
   await stations.filter({ hasText: '辛屯村站' }).getByText('已打开，有声音').waitFor();
   await page.getByText('共 5 个：').waitFor();
 
+  await setUpLine(page);
   await setUpPhone(page);
 
   await county.kill('xinzhuang');

@@ -256,6 +256,13 @@ export class OwnCounty {
     }
   }
 
+  /** Adds to a station's settings, and restarts it. */
+  async configure(station, yaml) {
+    await end(this.#running.get(station), 'SIGINT');
+    await appendFile(join(this.#dir, station, 'station.yaml'), yaml);
+    await this.begin(station);
+  }
+
   /** Kills a station without a shutdown, as in a power cut. */
   async kill(station) {
     const running = this.#running.get(station);

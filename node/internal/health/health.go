@@ -55,6 +55,7 @@ type Config struct {
 	CertificateUntil func() time.Time
 	Devices          func() (modem, loudspeaker string)
 	ModemSpeaks      func() bool
+	Line             func() api.LineReport // its state is api.DeviceNone without one
 	OperatorTexts    func() []api.OperatorText
 	LastBackup       func() (at time.Time, backsUp bool)
 	Screens          func() int

@@ -28,6 +28,8 @@ var gauges = map[string]struct {
 	"certificate_not_after_seconds": {"When the first of its certificates ends, as Unix time.", nil},
 	"modem_works":                   {"1 if its modem works, 0 if it fails; absent without one.", nil},
 	"loudspeaker_works":             {"1 if its loudspeaker works, 0 if it fails; absent without one.", nil},
+	"line_works":                    {"1 if its telephone line works, 0 if it fails or lacks phrases; absent without one.", nil},
+	"line_calls_left":               {"Calls left in its telephone line's budget for today; absent without one.", nil},
 	"kiosk_up":                      {"1 if its kiosk shows its page, else 0; absent if it never had one.", nil},
 	"kiosk_audible":                 {"1 if its kiosk may play sound, else 0; absent if it never had one.", nil},
 }
@@ -100,7 +102,12 @@ func reportSamples(r api.StationReport, sample func(name string, value float64, 
 	if r.CertificateUntil != nil {
 		sample("certificate_not_after_seconds", float64(time.Time(*r.CertificateUntil).Unix()))
 	}
-	for name, state := range map[string]string{"modem_works": r.Modem, "loudspeaker_works": r.Loudspeaker} {
+	states := map[string]string{"modem_works": r.Modem, "loudspeaker_works": r.Loudspeaker}
+	if r.Line != nil {
+		states["line_works"] = r.Line.State
+		sample("line_calls_left", float64(r.Line.LeftToday))
+	}
+	for name, state := range states {
 		if state == api.DeviceWorks || state == api.DeviceFails {
 			sample(name, monitor.Flag(state == api.DeviceWorks))
 		}

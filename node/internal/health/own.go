@@ -28,6 +28,8 @@ const (
 	codeKioskMute  = "kiosk_mute"
 	codeDiskFails  = "disk_fails"
 	codeModemFails = "modem_fails"
+	codeLineFails  = "line_fails"
+	codeLineMute   = "line_lacks_phrases"
 )
 
 func trouble(code, zh, en string, args ...any) monitor.Trouble {
@@ -68,6 +70,9 @@ func (w *Watcher) ownReport() report {
 	r.Modem, r.Loudspeaker = w.cfg.Devices()
 	if r.Modem != api.DeviceNone {
 		r.ModemSpeaks = new(w.cfg.ModemSpeaks())
+	}
+	if line := w.cfg.Line(); line.State != api.DeviceNone {
+		r.Line = new(lineForm(line))
 	}
 	for _, t := range w.cfg.OperatorTexts() {
 		r.Texts = append(r.Texts, textForm{t.From, t.Text, time.Time(t.At).Unix()})

@@ -49,6 +49,13 @@ type report struct {
 	LastBackup       int64         `cbor:"16,keyasint,omitempty"` // Unix time
 	ModemSpeaks      *bool         `cbor:"17,keyasint,omitempty"`
 	Texts            []textForm    `cbor:"18,keyasint,omitempty"`
+	Line             *lineForm     `cbor:"19,keyasint,omitempty"` // not saved
+}
+
+type lineForm struct {
+	State     string `cbor:"1,keyasint"`
+	Lines     uint32 `cbor:"2,keyasint"`
+	LeftToday uint32 `cbor:"3,keyasint"`
 }
 
 // textForm is a text from the mobile operator.
@@ -83,6 +90,9 @@ func (r report) bounded() report {
 	r.Modem = oneOf(r.Modem, api.DeviceNone, api.DeviceStarting, api.DeviceWorks, api.DeviceFails)
 	r.Loudspeaker = oneOf(r.Loudspeaker, api.DeviceNone, api.DeviceStarting, api.DeviceWorks, api.DeviceFails)
 	r.Kiosk = oneOf(r.Kiosk, api.KioskNone, api.KioskOff, api.KioskAudible, api.KioskMute, api.KioskDown)
+	if l := r.Line; l != nil {
+		r.Line = &lineForm{oneOf(l.State, api.DeviceFails, api.DeviceStarting, api.DeviceWorks), l.Lines, l.LeftToday}
+	}
 	r.CertificateUntil = min(max(r.CertificateUntil, 0), lastDate)
 	r.LastBackup = min(max(r.LastBackup, 0), lastDate)
 	var kept []troubleForm
@@ -125,9 +135,12 @@ func (r report) gist() string {
 	parts := []string{r.Version, r.DiskLevel, r.Modem, r.Loudspeaker, r.Kiosk, fmt.Sprint(r.CertificateUntil, r.Behind > 0, r.Pending > 0, r.BacksUp, r.LastBackup)}
 	for _, t := range r.Troubles {
 		parts = append(parts, t.Code)
-		if t.Code == codeModemFails { // its words name the cause, and mending one may show the next
+		if t.Code == codeModemFails || t.Code == codeLineFails || t.Code == codeLineMute { // its words name the cause, and mending one may show the next
 			parts = append(parts, t.En)
 		}
+	}
+	if r.Line != nil { // few stations have one, and its budget changes only during alarms
+		parts = append(parts, fmt.Sprint(*r.Line))
 	}
 	if r.ModemSpeaks != nil {
 		parts = append(parts, fmt.Sprint(*r.ModemSpeaks))
@@ -143,6 +156,7 @@ func (r report) figures() api.StationReport {
 		Version: r.Version, DiskLevel: r.DiskLevel, DiskFree: r.DiskFree, ClockSkew: r.ClockSkew, CertificateUntil: stamp(r.CertificateUntil),
 		Modem: r.Modem, Loudspeaker: r.Loudspeaker, Kiosk: r.Kiosk, BacksUp: r.BacksUp, LastBackup: stamp(r.LastBackup),
 		Screens: r.Screens, Open: r.Open, Behind: r.Behind, Pending: r.Pending, Memory: r.Memory, ModemSpeaks: r.ModemSpeaks,
+		Line: (*api.LineReport)(r.Line),
 	}
 }
 

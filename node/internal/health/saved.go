@@ -79,6 +79,10 @@ func (w *Watcher) save() error {
 	w.mu.Unlock()
 	var file []byte
 	for _, s := range all {
+		if s.Entry.Report != nil { // the file keeps the keys that the previous program knows
+			s.Entry.Report = new(*s.Entry.Report)
+			s.Entry.Report.Line = nil
+		}
 		b, err := wire.Canonical.Marshal(s)
 		if err != nil {
 			return err

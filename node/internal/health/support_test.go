@@ -66,6 +66,7 @@ type station struct {
 	handlers map[string]cluster.TopicHandler
 	troubles []monitor.Trouble // of other rooms
 	texts    []api.OperatorText
+	line     api.LineReport
 	backedUp time.Time
 	skew     time.Duration
 	space    disk.Space
@@ -73,7 +74,7 @@ type station struct {
 }
 
 func (c *county) start(id alerts.StationID, dir string) *station {
-	s := &station{county: c, id: id, handlers: map[string]cluster.TopicHandler{}, leader: "centre"}
+	s := &station{county: c, id: id, handlers: map[string]cluster.TopicHandler{}, leader: "centre", line: api.LineReport{State: api.DeviceNone}}
 	m := monitor.New(id, zap.NewNop())
 	s.Watcher = New(Config{
 		Self: trust.Who{Station: id, Kind: c.kinds[id]}, Dir: dir, Version: "1.0", Peer: s, Monitor: m,
@@ -87,6 +88,7 @@ func (c *county) start(id alerts.StationID, dir string) *station {
 		CertificateUntil: func() time.Time { return time.Time{} },
 		Devices:          func() (string, string) { return api.DeviceWorks, api.DeviceNone },
 		ModemSpeaks:      func() bool { return false },
+		Line:             func() api.LineReport { return s.line },
 		OperatorTexts:    func() []api.OperatorText { return s.texts },
 		LastBackup:       func() (time.Time, bool) { return s.backedUp, id == "centre" },
 		Screens:          func() int { return int(time.Now().Unix() % 7) },

@@ -1,5 +1,5 @@
-// Package modemcheck tests a station's modem step by step with the telephone in an admin's hand. A post or centre starts and
-// follows the test of any station over the mesh. A test makes no event, and nothing of it is kept on disk.
+// Package modemcheck tests a station's modem or SIP line step by step with the telephone in an admin's hand. A post or centre
+// starts and follows the test of any station over the mesh. A test makes no event, and nothing of it is kept on disk.
 //
 // The rule not to break: real texts and calls go first, and no call for help is taken for the test's. The admin's number goes to
 // the tested station only, and into no log.
@@ -27,7 +27,7 @@ const (
 )
 
 // errGaveWay ends a test.
-var errGaveWay = errors.New("the modem is needed")
+var errGaveWay = errors.New("needed for a real text or call")
 
 // Config is what a Tester is made of. No function may block.
 type Config struct {
@@ -37,37 +37,49 @@ type Config struct {
 	IsLifeline func(number string) bool    // a call from it is a call for help
 }
 
-// Tester tests this station's modem, and asks other stations to test theirs.
+// device is what a Tester tests.
+type device struct {
+	topic  string
+	steps  []stepName
+	absent string // the refusal of a station that has none
+}
+
+// Tester tests this station's modem or its line, and asks other stations to test theirs.
 type Tester struct {
 	cfg     Config
+	device  device
 	calls   *meshcall.Caller[askForm, answerForm]
 	born    time.Time
 	running sync.WaitGroup
 
-	mu      sync.Mutex
-	modem   *modem.Modem // nil: the station has none
-	inUse   int          // real texts and calls under way
-	allowed *rate.Limiter
-	latest  *test
-	unheard bool // the latest test that could tell found no speech
+	mu        sync.Mutex
+	takeSteps func(run, context.Context) // nil: the station has no such device
+	modem     *modem.Modem
+	inUse     int // real texts and calls under way
+	allowed   *rate.Limiter
+	latest    *test
+	unheard   bool // the latest test that could tell found no speech
 }
 
 // test is one run. Its fields are guarded by the Tester's mutex.
 type test struct {
 	id     int64
 	number string // empty once it has ended
+	called string // the number, until ringWithin after the end
 	steps  []stepForm
 	stop   context.CancelCauseFunc
 	rang   chan struct{}
 }
 
 // New returns a tester that knows of no modem yet.
-func New(cfg Config) *Tester {
+func New(cfg Config) *Tester { return newTester(cfg, device{topic, stepNames[:], noModem}) }
+
+func newTester(cfg Config, d device) *Tester {
 	t := &Tester{
-		cfg: cfg, born: time.Now(), allowed: rate.NewLimiter(rate.Every(testEvery), testsAtOnce),
+		cfg: cfg, device: d, born: time.Now(), allowed: rate.NewLimiter(rate.Every(testEvery), testsAtOnce),
 		latest: &test{},
 	}
-	t.calls = meshcall.New(meshcall.Config{Self: cfg.Self, Peer: cfg.Peer, Trusted: cfg.Trusted, Topic: topic, Again: askAgain}, t.receive)
+	t.calls = meshcall.New(meshcall.Config{Self: cfg.Self, Peer: cfg.Peer, Trusted: cfg.Trusted, Topic: d.topic, Again: askAgain}, t.receive)
 	return t
 }
 
@@ -75,7 +87,7 @@ func New(cfg Config) *Tester {
 func (t *Tester) Attach(m *modem.Modem) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.modem = m
+	t.modem, t.takeSteps = m, run.all
 }
 
 // Speaks reports whether there is a modem that says that it can speak, and no test has shown otherwise.
@@ -88,7 +100,7 @@ func (t *Tester) Speaks() bool {
 // Close ends a test, and begins no other.
 func (t *Tester) Close() {
 	t.mu.Lock()
-	t.modem = nil
+	t.modem, t.takeSteps = nil, nil
 	if t.latest.number != "" {
 		t.latest.stop(context.Canceled)
 	}
@@ -96,7 +108,7 @@ func (t *Tester) Close() {
 	t.running.Wait()
 }
 
-// GiveWay frees the modem for a real text or call until done is called. A test that only waits for its ring goes on.
+// GiveWay frees the modem or line for a real text or call until done is called. A test that only waits for its ring goes on.
 func (t *Tester) GiveWay() (done func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -111,7 +123,9 @@ func (t *Tester) GiveWay() (done func()) {
 	}
 }
 
-func (r *test) awaitsRing() bool { return r.number != "" && r.steps[ring].State == running }
+func (r *test) awaitsRing() bool {
+	return r.number != "" && int(ring) < len(r.steps) && r.steps[ring].State == running
+}
 
 // Before returns a handler for incoming calls that takes the one that a test waits for, and passes all others to next.
 func (t *Tester) Before(next func(ctx context.Context, from string) string) func(context.Context, string) string {
@@ -149,8 +163,8 @@ func (t *Tester) serve(ask askForm) answerForm {
 	answer := answerForm{Ticket: max(now, t.latest.id+1)}
 	age := time.Duration(answer.Ticket - ask.Ticket)
 	switch {
-	case t.modem == nil:
-		answer.Refusal = noModem
+	case t.takeSteps == nil:
+		answer.Refusal = t.device.absent
 	case ask.Number == "", ask.Ticket == t.latest.id: // only a look, or a repeated request
 	case age < 0 || age > ticketLasts:
 		answer.Refusal = noAnswer
@@ -171,8 +185,9 @@ func (t *Tester) serve(ask askForm) answerForm {
 
 func (t *Tester) startLocked(id int64, number string) {
 	ctx, stop := context.WithCancelCause(context.Background())
-	r, m := &test{id: id, number: number, stop: stop, rang: make(chan struct{})}, t.modem
-	for s := range step(len(stepNames)) {
+	r := &test{id: id, number: number, called: number, stop: stop, rang: make(chan struct{})}
+	m, takeSteps := t.modem, t.takeSteps
+	for s := range step(len(t.device.steps)) {
 		r.steps = append(r.steps, s.is(waiting, alerts.Text{}))
 	}
 	t.latest = r
@@ -189,7 +204,7 @@ func (t *Tester) startLocked(id int64, number string) {
 	}
 	t.running.Go(func() {
 		defer stop(nil)
-		run{m, number, r.rang, note}.all(ctx)
+		takeSteps(run{m, number, r.rang, note}, ctx)
 		t.end(r, context.Cause(ctx))
 	})
 }
@@ -199,6 +214,11 @@ func (t *Tester) end(r *test, cause error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	r.number = ""
+	time.AfterFunc(ringWithin, func() {
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		r.called = ""
+	})
 	var why alerts.Text
 	if errors.Is(cause, errGaveWay) {
 		why = gaveWay

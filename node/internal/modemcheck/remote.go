@@ -48,6 +48,7 @@ type stepForm struct {
 const (
 	noAnswer     = "modem_no_answer"
 	noModem      = "no_modem"
+	noLine       = "no_line"
 	isLifeline   = "is_lifeline"
 	beingTested  = "being_tested"
 	modemInUse   = "modem_in_use"
@@ -58,26 +59,28 @@ func problemOf(refusal string) error {
 	switch refusal {
 	case noModem:
 		return api.NewProblem(http.StatusConflict, "no_modem", "that station has no modem", "choose one on the stations page, under Look into the box")
+	case noLine:
+		return api.NewProblem(http.StatusConflict, "no_line", "that station has no telephone line", "set carriers.sip in its station.yaml")
 	case isLifeline:
 		return api.NewProblem(http.StatusConflict, "is_lifeline", "that number has a lifeline, so its ring would be a call for help", "use another phone")
 	case beingTested:
-		return api.NewProblem(http.StatusConflict, "being_tested", "that modem is being tested", "wait a few minutes for the end")
+		return api.NewProblem(http.StatusConflict, "being_tested", "a test is already running there", "wait a few minutes for the end")
 	case modemInUse:
-		return api.NewProblem(http.StatusConflict, "modem_in_use", "that modem is sending real texts or calls", "test it later")
+		return api.NewProblem(http.StatusConflict, "modem_in_use", "that station is sending real texts or calls", "test it later")
 	case tooManyTests:
-		return api.NewProblem(http.StatusTooManyRequests, "tested_too_often", "that modem was tested too often", "wait a few minutes")
+		return api.NewProblem(http.StatusTooManyRequests, "tested_too_often", "there were too many tests", "wait a few minutes")
 	}
-	return api.NewProblem(http.StatusGatewayTimeout, "modem_no_answer", "that station does not answer: it is cut off, or its program is too old to test a modem",
+	return api.NewProblem(http.StatusGatewayTimeout, "modem_no_answer", "that station does not answer: it is cut off, or its program is too old for this test",
 		"see the stations page, and upgrade the station if it is older")
 }
 
-// Latest returns the latest test of a station's modem. Errors are *api.Problem.
+// Latest returns the latest test of a station's modem or line. Errors are *api.Problem.
 func (t *Tester) Latest(ctx context.Context, at alerts.StationID) (api.ModemTest, error) {
 	answer, err := t.ask(ctx, at, askForm{})
-	return answer.view(), err
+	return answer.view(t.device.steps), err
 }
 
-// Start begins a test of a station's modem with a telephone. Errors are *api.Problem.
+// Start begins a test of a station's modem or line with a telephone. Errors are *api.Problem.
 func (t *Tester) Start(ctx context.Context, at alerts.StationID, phone string) (api.ModemTest, error) {
 	number, err := sheet.Phone(phone)
 	if number = sheet.PlainPhone(number); err == nil && !isMobile(number) {
@@ -90,7 +93,7 @@ func (t *Tester) Start(ctx context.Context, at alerts.StationID, phone string) (
 	if err == nil {
 		answer, err = t.ask(ctx, at, askForm{Number: number, Ticket: answer.Ticket})
 	}
-	return answer.view(), err
+	return answer.view(t.device.steps), err
 }
 
 // isMobile keeps a test from ringing 110, a premium number or another country.
@@ -117,12 +120,12 @@ func (t *Tester) receive(ask askForm, reply func(answerForm)) {
 }
 
 // view returns the steps that this program knows, within their limits.
-func (a answerForm) view() api.ModemTest {
+func (a answerForm) view(names []stepName) api.ModemTest {
 	out := api.ModemTest{Running: a.Running, Steps: []api.ModemStep{}}
 	if a.Test != 0 {
 		out.ID = strconv.FormatInt(a.Test, 36)
 	}
-	for s, name := range stepNames {
+	for s, name := range names {
 		k := slices.IndexFunc(a.Steps, func(f stepForm) bool { return f.Step == step(s) })
 		if k < 0 {
 			continue

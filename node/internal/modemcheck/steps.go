@@ -40,7 +40,9 @@ const (
 	ring
 )
 
-var stepNames = [...]struct{ id, zh, en string }{
+type stepName struct{ id, zh, en string }
+
+var stepNames = [...]stepName{
 	card: {"card", "SIM 卡", "SIM card"}, network: {"network", "网络", "Network"}, volte: {"volte", "VoLTE", "VoLTE"},
 	text: {"text", "发短信", "Text"}, call: {"call", "打电话", "Call"}, speech: {"speech", "语音播报", "Speech"},
 	key: {"key", "按键", "Key"}, ring: {"ring", "接来电", "Incoming ring"},
@@ -75,7 +77,7 @@ var (
 
 // run takes the steps of one test, and notes how each goes.
 type run struct {
-	modem  *modem.Modem
+	modem  *modem.Modem // nil in the test of a line
 	number string
 	rang   <-chan struct{}
 	note   func(s step, state string, text alerts.Text)

@@ -13,16 +13,17 @@ import (
 	"hivemesh/node/notifiers/modem"
 )
 
-// newModemRooms makes the rooms that share the modem. A station without one needs them too, to test those of others.
+// newModemRooms makes the rooms that share the modem or line. A station without one needs them too, to test those of others.
 func (n *Notifier) newModemRooms() {
 	n.operator = operatortexts.New(n.cfg.Dir, n.cfg.Peer.Now, n.cfg.Monitor)
-	n.tester = modemcheck.New(modemcheck.Config{
+	tests := modemcheck.Config{
 		Self: n.bell.Self.Station, Peer: n.cfg.Peer, Trusted: n.bell.Trusted,
 		IsLifeline: func(number string) bool {
 			contact, _ := n.bell.People.ByNumber(number)
 			return contact.Lifeline() != ""
 		},
-	})
+	}
+	n.tester, n.lineTester = modemcheck.New(tests), modemcheck.NewForLine(tests)
 }
 
 // serialLine returns what opens the modem of carriers.sms. With auto it searches at every attempt, so that it finds a module that
@@ -36,6 +37,9 @@ func serialLine(machine devices.Machine, setting string) func() (modem.Port, err
 
 // ModemTests returns what tests the modems of this and other stations.
 func (n *Notifier) ModemTests() *modemcheck.Tester { return n.tester }
+
+// LineTests returns what makes test calls by the lines of this and other stations.
+func (n *Notifier) LineTests() *modemcheck.Tester { return n.lineTester }
 
 // OperatorTexts returns the recent texts of the mobile operator, newest first.
 func (n *Notifier) OperatorTexts() []api.OperatorText { return n.operator.Texts() }

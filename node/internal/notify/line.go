@@ -105,6 +105,7 @@ var errSpeechless = errors.New("the recordings cannot be read")
 
 // callByLine makes a call, and tells the desk how it goes.
 func (n *Notifier) callByLine(ctx context.Context, r *ringing) error {
+	defer n.lineTester.GiveWay()()
 	k := keyOf(r.Message)
 	state, err := sipline.NoAnswer, errSpeechless
 	if speech := n.speechOf(r); len(speech.Say) > 0 {

@@ -99,7 +99,7 @@ func (n *Notifier) speechOf(r *ringing) sipline.Speech {
 
 // onLineCall takes a call to the line as onCall does. Somebody whom the station has called hears his message, and can answer it.
 func (n *Notifier) onLineCall(ctx context.Context, from string) (s sipline.Speech) {
-	forHelp := n.cfg.OnCall(ctx, from, n.returnsCall(from)) != ""
+	forHelp := n.cfg.OnCall(ctx, from, n.returnsCall(from) || n.lineTester.JustCalled(from)) != ""
 	if k, wave := n.calledAbout(from); k != (ladderKey{}) {
 		s = n.speechFor(k, wave, func() {})
 	}

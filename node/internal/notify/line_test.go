@@ -232,3 +232,25 @@ func TestThePasswordAsPeopleSaveIt(t *testing.T) {
 		}
 	}
 }
+
+func TestATestCallMayBeReturnedAndGivesWayToAnAlarm(t *testing.T) {
+	withALine(t, 1, "", func(p *post, g *gateway) {
+		const admin = "13700000000"
+		test := func() {
+			if _, err := p.notifier.LineTests().Start(p.t.Context(), roomtest.Post, admin); err != nil {
+				t.Fatal(err)
+			}
+		}
+		test()
+		for missed := range 2 {
+			p.lineCalls(2*time.Minute, 1, 0)
+			g.cfg.OnCall(t.Context(), "+86"+admin)
+			if len(p.rings) != missed {
+				t.Errorf("ringing back made %d missed calls, want %d", len(p.rings), missed)
+			}
+		}
+		test()
+		p.Raise(alerts.Raised{Category: "fire"})
+		p.lineCalls(dialled, 3, 1)
+	})
+}

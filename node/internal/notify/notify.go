@@ -88,8 +88,9 @@ type Notifier struct {
 
 	claims claims
 
-	tester   *modemcheck.Tester
-	operator *operatortexts.Inbox
+	tester     *modemcheck.Tester
+	lineTester *modemcheck.Tester
+	operator   *operatortexts.Inbox
 }
 
 // New returns a notifier that sends nothing before Start.
@@ -132,6 +133,9 @@ func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 	if n.openWays(c); len(n.ways) > 0 {
 		n.loadLocked()
 	}
+	if n.cfg.Settings.SIP != nil {
+		n.lineTester.AttachLine(n.TestCall)
+	}
 	return nil
 }
 
@@ -162,6 +166,7 @@ func hideSecrets(cfg *config.Station) {
 // Close stops all ways. Nobody may call Tick any more.
 func (n *Notifier) Close() (err error) {
 	n.tester.Close()
+	n.lineTester.Close()
 	for _, w := range slices.Backward(n.ways) {
 		err = errors.Join(err, w.queue.Close())
 	}

@@ -27,6 +27,7 @@ var kinds = []kind{
 	{"certificate", []string{"certificate_ends", "certificate_fails"}, "证书没有续上", "请尽快处理，没有有效的证书就连不上"},
 	{"disk", []string{"disk_fails", "disk_low"}, "存储快满了或写不进去", "请清理或更换存储卡（硬盘）"},
 	{"modem", []string{"modem_fails"}, "短信模块有故障", "请检查模块、天线和 SIM 卡"},
+	{"line", []string{"line_fails", "line_lacks_phrases"}, "电话线路不能用", "请按“站点”页的提示处理，再试打电话"},
 	{"release_key", []string{"upgrade_no_key"}, "缺少发布公钥，不能远程升级", "请补上本县的 release.pub"},
 }
 

@@ -2775,7 +2775,7 @@ export interface BeginKeyRequest {
 }
 export interface BellSteps {
   /**
-   * as sms, and no_answer; sent: somebody or a mailbox picked up
+   * as sms, and no_answer; sent: somebody or a mailbox picked up. By a SIP line also ringing, busy, wrong_number, stopped, hung_up, heard_out or key_pressed
    */
   call?: string;
   /**
@@ -3008,6 +3008,7 @@ export interface StationReport {
    * when the newest checked backup in that folder was made
    */
   last_backup?: string;
+  line?: LineReport;
   loudspeaker: 'none' | 'starting' | 'works' | 'fails';
   /**
    * heap bytes of the process
@@ -3034,6 +3035,20 @@ export interface StationReport {
    * empty: the program was built without one
    */
   version: string;
+}
+export interface LineReport {
+  /**
+   * calls left in the day's budget
+   */
+  left_today: number;
+  /**
+   * how many calls it can make at once
+   */
+  lines: number;
+  /**
+   * with fails, the station's troubles say why
+   */
+  state: 'starting' | 'works' | 'fails';
 }
 export interface Trouble {
   code: string;
@@ -6169,7 +6184,7 @@ export interface MeshMember {
 export interface Shortage {
   station: string;
   /**
-   * sms, call, webhook, robot or loudspeaker
+   * sms, call, line, webhook, robot or loudspeaker
    */
   way: string;
   /**
@@ -6198,7 +6213,7 @@ export interface ModemStep {
   name: Text;
   state: 'waiting' | 'running' | 'passed' | 'failed' | 'unsure' | 'skipped';
   /**
-   * card, network, volte, text, call, speech, key or ring
+   * card, network, volte, text, call, speech, key or ring; of a line: gateway, ringing, picked_up or key
    */
   step: string;
   text: Text;
@@ -7540,7 +7555,7 @@ export interface StationView {
   id: string;
   kind: string;
   /**
-   * it has a modem and takes calls; it knows a caller if it is a post, a centre or the caller's home
+   * it has a modem or a telephone line, and takes calls; it knows a caller if it is a post, a centre or the caller's home
    */
   modem?: boolean;
   name: string;

@@ -6,11 +6,11 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { reasonOf } from '../../words/reason';
   import { chosen, say } from '../../words/words.svelte';
-  import { modemVerdict } from './health';
+  import { modemVerdict, type Tested } from './health';
   import { reveal } from './reveal';
 
-  // Tests a station's modem with the phone in the admin's hand, and follows the steps.
-  const { client, station, close }: { client: Client; station: StationHealth; close: () => void } = $props();
+  // Tests a station's modem or telephone line with the phone in the admin's hand, and follows the steps.
+  const { client, station, device, close }: { client: Client; station: StationHealth; device: Tested; close: () => void } = $props();
 
   /** How often a running test is read, in ms. */
   const lookEvery = 700;
@@ -21,8 +21,8 @@
   let busy = $state(false);
   let trouble = $state('');
 
-  const path = $derived(`/v1/stations/${encodeURIComponent(station.id)}/modem/test`);
-  const older = $derived(station.report?.modem_speaks === undefined);
+  const path = $derived(`/v1/stations/${encodeURIComponent(station.id)}/${device}/test`);
+  const older = $derived(device === 'modem' && station.report?.modem_speaks === undefined);
   const running = $derived(test?.running ?? false);
   const current = $derived(test?.steps.find((s) => s.state === 'running'));
 
@@ -51,13 +51,13 @@
   $effect(() => (running ? poll(look, lookEvery) : undefined));
 </script>
 
-<Dialog title={say('modem.title', { name: station.name })} {close}>
+<Dialog title={say(device === 'line' ? 'line.title' : 'modem.title', { name: station.name })} {close}>
   {#if older}
     <p class="notice">{say('modem.older')}</p>
   {:else}
     {#if !running}
       <form onsubmit={start} aria-busy={busy}>
-        {#if !test?.id}<p class="quiet">{say('modem.lead')}</p>{/if}
+        {#if !test?.id}<p class="quiet">{say(device === 'line' ? 'line.lead' : 'modem.lead')}</p>{/if}
         <label>{say('modem.phone')}<input type="tel" class="figures" data-first required autocomplete="off" maxlength="40" bind:value={phone} /></label>
         <button class="act" disabled={busy}>{say(test?.id ? 'modem.again' : 'modem.start')}</button>
       </form>

@@ -3,7 +3,7 @@
   import { isTrusted } from '../../lib/session/stationdirectory';
   import { timeOf } from '../../lib/time/times';
   import { chosen, say } from '../../words/words.svelte';
-  import { caveatOf, factsOf, hasBox, offersModemTest } from './health';
+  import { caveatOf, factsOf, hasBox, lacksPhrases, offersModemTest, type Tested } from './health';
 
   // One station: what to do about it, then what is known of it.
   interface Props {
@@ -17,9 +17,9 @@
     /** Absent for somebody who may not look into boxes here. */
     lookInto: ((station: StationHealth) => void) | undefined;
     retire: ((station: StationHealth) => void) | undefined;
-    testModem: (station: StationHealth) => void;
+    test: (station: StationHealth, device: Tested) => void;
   }
-  const { station: s, now, cutOff, disputed, nameOf, pair, lookInto, retire, testModem }: Props = $props();
+  const { station: s, now, cutOff, disputed, nameOf, pair, lookInto, retire, test }: Props = $props();
 
   const facts = $derived(factsOf(s, now, nameOf, disputed));
   const caveat = $derived(caveatOf(s, now, cutOff));
@@ -32,7 +32,12 @@
     <span class="state {s.state}">{say(`health.state.${s.state}`)}</span>
     {#if !hasBox(s) && !isTrusted(s.kind)}<button type="button" onclick={() => pair(s.id)}>{say('pair.this')}</button>{/if}
     {#if lookInto && s.state === 'up' && !s.older}<button type="button" onclick={() => lookInto(s)}>{say('maintenance.look')}</button>{/if}
-    {#if offersModemTest(s)}<button type="button" onclick={() => testModem(s)}>{say('modem.test')}</button>{/if}
+    {#if offersModemTest(s)}<button type="button" onclick={() => test(s, 'modem')}>{say('modem.test')}</button>{/if}
+    {#if lacksPhrases(s.troubles)}
+      <button type="button" onclick={() => (location.hash = 'speaker.tab/line')}>{say('line.record')}</button>
+    {:else if s.state === 'up' && s.report?.line}
+      <button type="button" onclick={() => test(s, 'line')}>{say('line.test')}</button>
+    {/if}
     {#if retire && (hasBox(s) || s.retired) && !isTrusted(s.kind)}<button type="button" onclick={() => retire(s)}>{say(s.retired ? 'retire.open.former' : 'retire.open')}</button>{/if}
   </header>
   {#each s.troubles as t, k (k)}<p class="todo"><span aria-hidden="true">▲</span> {t.text[chosen.language]}</p>{/each}

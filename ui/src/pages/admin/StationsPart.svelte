@@ -9,7 +9,7 @@
   import { poll } from '../../lib/time/poll';
   import { say } from '../../words/words.svelte';
   import BoxDialog from './BoxDialog.svelte';
-  import { byPinyin, disputesTime, filters, inOrder, matches } from './health';
+  import { byPinyin, disputesTime, filters, inOrder, matches, type Tested } from './health';
   import ModemDialog from './ModemDialog.svelte';
   import Paged from './Paged.svelte';
   import PairBox from './PairBox.svelte';
@@ -46,7 +46,7 @@
   let pairing = $state<string>();
   let looking = $state.raw<StationHealth>();
   let retiring = $state.raw<Pick<StationHealth, 'id' | 'name' | 'township'>>();
-  let testing = $state.raw<StationHealth>();
+  let testing = $state.raw<{ station: StationHealth; device: Tested }>();
   let confirming = $state(false);
   /** The time was confirmed, and some stations have yet to say that their dispute is over. */
   let confirmed = $state(false);
@@ -77,7 +77,7 @@
 
   const pair = (id: string): void => void (pairing = id);
   const lookInto = $derived(health?.collects && !readOnly ? (s: StationHealth): void => void (looking = s) : undefined);
-  const testModem = (s: StationHealth): void => void (testing = s);
+  const test = (station: StationHealth, device: Tested): void => void (testing = { station, device });
 
   const retire = $derived(health?.collects && !readOnly ? beginRetiring : undefined);
 
@@ -153,7 +153,7 @@
             {#each legend as [shape, colour, word] (word)}<span><span style:color="var({colour})">{shape}</span> {say(word)}</span>{/each}
           </p>
           <p class="quiet">{say('health.legend')} {unplaced ? say('health.unplaced', { n: unplaced }) : ''}</p>
-          <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {testModem} />{/if}</div>
+          <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {test} />{/if}</div>
         </div>
       </div>
     {:else}
@@ -161,7 +161,7 @@
         <Paged all={shown} size={50}>
           {#snippet children(page)}
             <ul>
-              {#each page as s (s.id)}<li><StationCard station={s} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {testModem} /></li>{/each}
+              {#each page as s (s.id)}<li><StationCard station={s} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {test} /></li>{/each}
             </ul>
           {/snippet}
         </Paged>
@@ -175,7 +175,7 @@
 {#if looking}<BoxDialog {client} station={looking} close={() => (looking = undefined)} />{/if}
 {#if retiring}<RetireBox {client} station={retiring} pair={endRetiring} close={() => endRetiring()} />{/if}
 {#if confirming}<TimeDialog {client} done={endConfirming} close={() => (confirming = false)} />{/if}
-{#if testing}<ModemDialog {client} station={testing} close={() => (testing = undefined)} />{/if}
+{#if testing}<ModemDialog {client} {...testing} close={() => (testing = undefined)} />{/if}
 
 <style>
   main {

@@ -72,7 +72,25 @@ function modemWords(r: StationReport): string {
 /** Whether a station is in reach and has a modem. */
 export const offersModemTest = (s: StationHealth): boolean => s.state === 'up' && (s.report?.modem ?? 'none') !== 'none';
 
-/** How a test of a modem stands, in one sentence. */
+/** What an admin can test with the phone in their hand. */
+export type Tested = 'modem' | 'line';
+
+/** Whether a station's telephone line waits for phrases to be recorded. */
+export const lacksPhrases = (troubles: StationHealth['troubles']): boolean => troubles.some((t) => t.code === 'line_lacks_phrases');
+
+function lineFacts({ line }: StationReport, troubles: StationHealth['troubles']): [Key, string][] {
+  if (!line) return [];
+  let state: Key = `health.device.${line.state}`;
+  if (line.state === 'works' && !line.left_today) state = 'health.line.spent';
+  if (lacksPhrases(troubles) && !troubles.some((t) => t.code === 'line_fails')) state = 'health.line.unused';
+  return [
+    ['health.line', say(state)],
+    ['health.line.lines', say('health.line.calls', { n: line.lines })],
+    ['health.line.left', say('health.line.calls', { n: line.left_today })],
+  ];
+}
+
+/** How a test of a modem or line stands, in one sentence. */
 export function modemVerdict(test: ModemTest): Key {
   const has = (state: string): boolean => test.steps.some((s) => s.state === state);
   if (test.running) return 'modem.running';
@@ -81,7 +99,7 @@ export function modemVerdict(test: ModemTest): Key {
   return has('unsure') ? 'modem.unsure' : 'modem.passed';
 }
 
-function reportFacts(r: StationReport, disputed: boolean): [Key, string][] {
+function reportFacts(r: StationReport, troubles: StationHealth['troubles'], disputed: boolean): [Key, string][] {
   return [
     ['health.backup', backupWords(r)],
     ['health.version', r.version || say('health.version.none')],
@@ -91,6 +109,7 @@ function reportFacts(r: StationReport, disputed: boolean): [Key, string][] {
     ['health.modem', modemWords(r)],
     ['health.loudspeaker', say(`health.device.${r.loudspeaker}`)],
     ['health.kiosk', say(`health.kiosk.${r.kiosk}`)],
+    ...lineFacts(r, troubles),
   ];
 }
 
@@ -98,7 +117,7 @@ function reportFacts(r: StationReport, disputed: boolean): [Key, string][] {
 export function boxFacts({ report, troubles, uptime }: BoxStatus): [Key, string][] {
   const facts: [Key, string][] = [
     ['maintenance.uptime', lengthWords(uptime)],
-    ...reportFacts(report, disputesTime({ troubles })),
+    ...reportFacts(report, troubles, disputesTime({ troubles })),
     ['maintenance.screens', String(report.screens)],
     ['maintenance.pending', String(report.pending)],
   ];
@@ -112,7 +131,7 @@ export function factsOf(s: StationHealth, now: number, nameOf: (id: string) => s
   const facts: [Key, string][] = [
     ['health.contact', s.state === 'up' ? say('health.contact.now') : timeOf(s.last_contact, now) || say('health.contact.never')],
     ['health.reach', names ? say('health.reach.via', { names }) : s.reach ? say(`health.reach.${s.reach}`) : ''],
-    ...(s.report ? reportFacts(s.report, disputed) : []),
+    ...(s.report ? reportFacts(s.report, s.troubles, disputed) : []),
   ];
   return facts.filter(([, words]) => words);
 }

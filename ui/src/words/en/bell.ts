@@ -149,7 +149,7 @@ export const enBell: Record<keyof typeof zhBell, string> = {
   'lifeline.number': 'Enter the person’s number first: the station knows the caller by it.',
   'lifeline.rang': 'A call for help by telephone. The place on the map is approximate: go by the address.',
   'lifeline.ring': "Put the number of one of these stations on the person's speed dial, and try it: {stations}. Whoever installed the station has the number.",
-  'lifeline.nobody': "Nobody will take the call yet: no post or centre has a modem, and neither has the person's station.",
+  'lifeline.nobody': "Nobody will take the call yet: no post or centre has a modem or a telephone line, and the person's station has no modem.",
   'devices.ntfy': 'Ring when locked (ntfy)',
   'bell.why.posts': 'This needs a police post, and none answers now. Try again later.',
   'bell.why.no_https': 'No station has HTTPS yet, so ntfy cannot connect. Tell the admin.',

@@ -148,7 +148,7 @@ export const zhBell = {
   'lifeline.number': '请先填上此人的号码：站点靠来电号码认人。',
   'lifeline.rang': '一键电话求助。地图上的位置是大概的，请按住址找。',
   'lifeline.ring': '请把其中一个站点的电话号码设为此人的快捷拨号，并试拨一次：{stations}。号码请问安装站点的人。',
-  'lifeline.nobody': '现在打了也没有人收到：派出所、中心和此人的站点都没有接电话模块。',
+  'lifeline.nobody': '现在打了也没有人收到：派出所、中心和此人的站点都没有接短信模块或电话线路。',
   'devices.ntfy': '锁屏响铃（ntfy）',
   'bell.why.posts': '这要连上派出所才能办，现在连不上。请稍后再试。',
   'bell.why.no_https': '还没有站点开通 HTTPS，ntfy 连不上。请告诉管理员。',
