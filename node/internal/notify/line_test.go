@@ -175,7 +175,7 @@ func TestACallGoesOnThroughAMergeAndStopsAtASeal(t *testing.T) {
 		p.answered(whole, "vol-gao", alerts.KindDeclined)
 		p.desk(whole, &alerts.StoodDown{})
 
-		in := p.Raise(alerts.Raised{Category: "fire"})
+		in := p.Raise(alerts.Raised{Category: "missing", Grade: alerts.Grade1})
 		p.lineCalls(dialled, 4, 2)
 		b := &alerts.Corrected{Category: "domestic_violence"}
 		i, _ := p.View.Shown(in)
