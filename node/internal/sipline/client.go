@@ -17,6 +17,7 @@ type client struct {
 	request    *sip.Request
 	response   *sip.Response
 	acks       map[string]*sip.Request // by transaction, for repeated responses
+	sdp        []byte                  // the latest; some gateways leave it out of the 200 after a 183
 	challenges int
 	progressed bool // a tone or an announcement is playing
 	rang       bool // the telephone itself rang
@@ -53,6 +54,9 @@ func (d *dialog) onResponse(res *sip.Response) {
 		return
 	}
 	d.response = res
+	if len(res.Body()) > 0 {
+		d.sdp = res.Body()
+	}
 	switch {
 	case !final:
 		d.progressed = d.progressed || res.StatusCode > sip.StatusTrying
@@ -78,7 +82,7 @@ func (d *dialog) acknowledge(res *sip.Response) *sip.Request {
 	d.answered, d.to, d.routes = true, *res.To(), res.GetHeaders("Record-Route")
 	slices.Reverse(d.routes)
 	d.retarget(res.Contact())
-	d.audio.takeAnswer(res.Body()) // before the ACK, which a key may follow at once
+	d.audio.takeAnswer(d.sdp) // before the ACK, which a key may follow at once
 	ack := d.newRequest(sip.ACK)
 	sip.CopyHeaders("Authorization", d.request, ack)
 	sip.CopyHeaders("Proxy-Authorization", d.request, ack)

@@ -52,8 +52,8 @@ func (l *Line) takeCall(d *dialog, invite *sip.Request) {
 // caller returns the number that is calling, or "".
 func caller(invite *sip.Request) string {
 	uri := invite.From().Address
-	if uri.Scheme == "tel" && uri.User == "" {
-		uri.User = uri.Host
+	if number, ok := strings.CutPrefix(uri.String(), "tel:"); ok {
+		uri.User = number
 	}
 	number, _, _ := strings.Cut(uri.User, ";")
 	if digits(number) == "" {
