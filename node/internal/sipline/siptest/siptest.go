@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"time"
@@ -165,11 +166,19 @@ func FreeAddr() string { return address(freePorts()) }
 
 func address(port int) string { return fmt.Sprintf("%s:%d", host, port) }
 
+const blocks = 22000 / portsEach
+
+// Blocks of ports are handed out in turn, since a parallel test may not have bound its own yet.
+var (
+	firstBlock  = rand.IntN(blocks)
+	blocksTried atomic.Int32
+)
+
 // freePorts returns the first of portsEach free ports. They lie below those that Linux hands out, so that no client takes one
 // during a restart.
 func freePorts() int {
 	for {
-		first := 10000 + portsEach*rand.IntN(22000/portsEach)
+		first := 10000 + portsEach*((firstBlock+int(blocksTried.Add(1)))%blocks)
 		if !taken(first, portsEach) {
 			return first
 		}
