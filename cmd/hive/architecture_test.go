@@ -71,6 +71,7 @@ var allowedImports = map[string][]string{
 
 	"node/notifiers/modem":          {},
 	"node/notifiers/modem/modemsim": {},
+	"node/internal/sipline":         {"alerts"},
 	"node/internal/sipline/siptest": {},
 	"node/internal/demophone":       {"alerts", "node/api", "node/notifiers/modem/modemsim"},
 

@@ -61,7 +61,7 @@ var belowRooms = []string{
 	"alerts", "configs", "node/api",
 	"cluster", "cluster/disk", "cluster/documents", "cluster/gossip", "cluster/mapfile", "cluster/media", "cluster/pending", "cluster/record", "cluster/trust", "cluster/wire",
 	"node/access", "node/basemap", "node/basemap/pmtiles", "node/basemap/roads", "node/history", "node/notifiers", "node/notifiers/ntfy", "node/notifiers/robot", "node/release", "node/sheet", "node/textfile",
-	"node/notifiers/modem",
+	"node/internal/sipline",
 	"node/internal/audience", "node/internal/conceal", "node/internal/news", "node/internal/personchange", "node/internal/rulesform", "node/internal/share",
 	"node/internal/asked", "node/internal/rights", "node/internal/unpaired",
 	"node/notifiers/modem", "node/notifiers/ntfy", "node/notifiers/robot", "node/notifiers/speaker",
