@@ -60,7 +60,7 @@ async function signInAgain(page) {
 async function setUpLine(page) {
   const click = (name) => page.getByRole('button', { name, exact: true }).click();
   const [post, dialog] = [page.getByRole('article', { name: '韩村镇派出所' }), page.getByRole('dialog')];
-  await post.getByText('缺录音，没有启用').waitFor();
+  await post.getByText('缺录音，未启用').waitFor();
   assert.doesNotMatch(await page.getByRole('article', { name: '辛屯村站' }).innerText(), /电话/);
   await shot(page, 'line-unused');
   await click('去录音');
@@ -80,6 +80,8 @@ async function setUpLine(page) {
   await shot(page, 'line-test');
   await page.keyboard.press('Escape');
   assert.match(await post.innerText(), /电话线路\s*正常\s*可同时打\s*30 个电话\s*今天还能打\s*300 个电话/);
+  county.command(['login', `http://127.0.0.1:${county.base}`], `yu\n${password}\n`);
+  assert.match(county.command(['status']), /(works|正常) +30 +300/);
 }
 
 test('the stations page follows a box by itself', async () => {

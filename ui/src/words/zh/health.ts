@@ -127,7 +127,7 @@ export const zhHealth = {
   'maintenance.progress.downloaded': '诊断包已下载。里面没有个人信息和密钥。',
 
   'health.line': '电话线路',
-  'health.line.unused': '缺录音，没有启用',
+  'health.line.unused': '缺录音，未启用',
   'health.line.spent': '今日额度用完',
   'health.line.lines': '可同时打',
   'health.line.left': '今天还能打',
