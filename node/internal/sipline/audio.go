@@ -1,16 +1,17 @@
 package sipline
 
 import (
+	"context"
+	"encoding/binary"
 	"errors"
-	"math/rand/v2"
 	"net"
-	"net/netip"
-	"sync"
-	"sync/atomic"
+	"os"
+	"slices"
 	"time"
 
+	"github.com/emiago/diago/audio"
+	"github.com/emiago/diago/media"
 	"github.com/pion/rtp"
-	"github.com/zaf/g711"
 )
 
 const (
@@ -18,118 +19,90 @@ const (
 	frameSamples = 160
 	// maxLag is the most sound sent in a burst after a stall; more would overflow a jitter buffer.
 	maxLag = 200 * time.Millisecond
+	// reads selects the direction in diago's StopRTP and StartRTP.
+	reads = 1
+	// maxEarly is more packets than a socket holds.
+	maxEarly = 1000
 )
 
-// audio is the RTP stream of one call. Its reader shares only peer and key with the dialog.
-type audio struct {
-	conn    *net.UDPConn
-	reading sync.WaitGroup
-	peer    atomic.Pointer[stream] // nil until the call is answered
-	key     atomic.Uint32          // the first key 1 or 2
-
-	header rtp.Header // of the next frame
-	due    time.Time
-
-	described string // the media lines of our last SDP
-	version   int
-}
-
-func (d *dialog) openAudio() error {
-	conn, err := listenEven(d.socket.self.Addr())
-	if err != nil {
-		return err
-	}
-	a := &audio{conn: conn, due: time.Now()}
-	a.header = rtp.Header{Version: 2, Marker: true, SSRC: rand.Uint32(), Timestamp: rand.Uint32(), SequenceNumber: rand.N[uint16](1 << 15)}
-	a.reading.Go(func() { a.readKeys(d.socket.gateway.Addr()) })
-	d.audio = a
-	return nil
-}
-
-// listenEven prefers an even port, since a gateway may round an odd one down (RFC 3550 §11).
-func listenEven(ip netip.Addr) (*net.UDPConn, error) {
-	for tries := 1; ; tries++ {
-		conn, err := net.ListenUDP("udp", net.UDPAddrFromAddrPort(netip.AddrPortFrom(ip, 0)))
-		if err != nil || localAddress(conn).Port()%2 == 0 || tries == 32 {
-			return conn, err
+// play sends sound in real time and reports whether all of it was sent. It waits while the call is on hold.
+func (c *call) play(ctx context.Context, sound []int16, interrupted func() bool) bool {
+	for len(sound) > 0 {
+		if !sleep(ctx, time.Until(c.due)) || c.hungUp() || interrupted() {
+			return false
 		}
-		_ = conn.Close()
-	}
-}
-
-func (a *audio) close() {
-	_ = a.conn.Close()
-	a.reading.Wait()
-}
-
-func (a *audio) agreed() bool { return a.peer.Load() != nil }
-func (a *audio) held() bool   { return !a.peer.Load().listens() }
-
-func (a *audio) press(key byte) {
-	if key == 1 || key == 2 {
-		a.key.CompareAndSwap(0, uint32(key))
-	}
-}
-
-// readKeys takes telephone events (RFC 4733) from the gateway, or from the
-// address that it named for this call. Any one packet of a press is enough.
-func (a *audio) readKeys(gateway netip.Addr) {
-	buffer := make([]byte, 1500)
-	var packet rtp.Packet
-	early := int64(-1) // the timestamp, shared by all its packets, of a press before the answer
-	for {
-		n, from, err := a.conn.ReadFromUDPAddrPort(buffer)
-		if errors.Is(err, net.ErrClosed) {
-			return
+		resumes := time.Since(c.due) > maxLag
+		if resumes {
+			c.due = time.Now()
 		}
-		if err != nil || packet.Unmarshal(buffer[:n]) != nil {
+		c.due = c.due.Add(frameTime)
+		if c.held.Load() {
 			continue
 		}
-		peer, source := a.peer.Load(), from.Addr().Unmap()
-		switch {
-		case packet.Version != 2 || packet.PayloadType < firstDynamicType || len(packet.Payload) < 4:
-		case peer == nil:
-			early = int64(packet.Timestamp)
-		case source != gateway && source != peer.address.Addr():
-		case int64(packet.Timestamp) == early:
-		case packet.PayloadType == peer.events || packet.PayloadType == peer.offeredEvents:
-			a.press(packet.Payload[0])
+		frame := sound[:min(len(sound), frameSamples)]
+		sound = sound[len(frame):]
+		codec, encode := media.CodecAudioFromSession(c.media.MediaSession()), audio.EncodeAlawTo
+		if codec.PayloadType == media.CodecAudioUlaw.PayloadType {
+			encode = audio.EncodeUlawTo
+		}
+		pcm, payload := make([]byte, 2*frameSamples), make([]byte, frameSamples)
+		_, _ = binary.Encode(pcm, binary.LittleEndian, frame) // both buffers fit
+		_, _ = encode(payload, pcm)
+		_, _ = c.media.RTPPacketWriter.WriteSamples(payload, frameSamples, resumes, codec.PayloadType) // as a lost packet
+	}
+	return true
+}
+
+func (c *call) press(key byte) {
+	if c.answered.Load() && (key == 1 || key == 2) {
+		c.key.CompareAndSwap(0, uint32(key))
+	}
+}
+
+// skipEarly discards what came before the answer. It returns the timestamp of the last key press in it, which all packets of
+// that press share, or -1.
+func (c *call) skipEarly() (press int64) {
+	session, buffer := c.media.MediaSession(), make([]byte, media.RTPBufSize)
+	press = -1
+	for range maxEarly {
+		var p rtp.Packet
+		_ = session.StopRTP(reads, frameTime/4)
+		_, err := session.ReadRTP(buffer, &p)
+		if errors.Is(err, os.ErrDeadlineExceeded) {
+			break
+		}
+		if err == nil && c.isKey(&p, session.ReadRTPFromAddr) {
+			press = int64(p.Timestamp)
+		}
+	}
+	return press
+}
+
+// readKeys takes telephone events (RFC 4733) until the media is closed. Any one packet of a press is enough. diago's readers
+// drop a press whose first packet has no duration, take keys from any address, and panic on some packets.
+func (c *call) readKeys(early int64) {
+	defer c.line.survive()
+	session, buffer := c.media.MediaSession(), make([]byte, media.RTPBufSize)
+	for {
+		var p rtp.Packet
+		switch _, err := session.ReadRTP(buffer, &p); {
+		case errors.Is(err, net.ErrClosed):
+			return
+		case err != nil:
+			_ = session.StartRTP(reads) // skipEarly and each re-INVITE leave a deadline
+		case c.isKey(&p, session.ReadRTPFromAddr) && int64(p.Timestamp) != early:
+			c.press(p.Payload[0])
 		}
 	}
 }
 
-// sendFrame sends the next 20 ms of sound, unless the call is on hold, and returns the rest.
-func (a *audio) sendFrame(sound []int16) []int16 {
-	if lag := time.Since(a.due); lag > maxLag {
-		a.advance(int(lag / frameTime))
-		a.header.Marker = true
-	}
-	defer a.advance(1)
-	peer := a.peer.Load()
-	if !peer.listens() {
-		a.header.Marker = true
-		return sound
-	}
-	encode := g711.EncodeAlawFrame
-	if peer.codec == typePCMU {
-		encode = g711.EncodeUlawFrame
-	}
-	var frame [frameSamples]int16
-	n := copy(frame[:], sound)
-	packet := rtp.Packet{Header: a.header, Payload: make([]byte, frameSamples)}
-	packet.PayloadType = peer.codec
-	for i, sample := range frame {
-		packet.Payload[i] = encode(sample)
-	}
-	if data, err := packet.Marshal(); err == nil {
-		_, _ = a.conn.WriteToUDPAddrPort(data, peer.address)
-	}
-	a.header.SequenceNumber++
-	a.header.Marker = false
-	return sound[n:]
-}
-
-func (a *audio) advance(frames int) {
-	a.due = a.due.Add(time.Duration(frames) * frameTime)
-	a.header.Timestamp += uint32(frames * frameSamples)
+// isKey reports whether a packet is a telephone event from the gateway, or from the address that it named for this call. Where
+// an answer renumbers the payload type that we offered, gateways send either.
+func (c *call) isKey(p *rtp.Packet, from net.Addr) bool {
+	session, events, source := c.media.MediaSession(), media.CodecTelephoneEvent8000, from.(*net.UDPAddr).IP
+	known := source.Equal(session.Raddr.IP) || source.Equal(c.agent.socket.gateway.Addr().AsSlice())
+	agreed := slices.ContainsFunc(session.CommonCodecs(), func(codec media.Codec) bool {
+		return codec.Name == events.Name && (codec.PayloadType == p.PayloadType || codec.PayloadTypeRecv() == p.PayloadType)
+	})
+	return known && agreed && p.Version == 2 && len(p.Payload) >= 4
 }

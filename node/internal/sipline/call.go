@@ -2,12 +2,13 @@ package sipline
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
-	"regexp"
+	"sync/atomic"
 	"time"
 
-	"github.com/emiago/sipgo/sip"
+	"github.com/emiago/diago"
+	"github.com/emiago/diago/media"
+	"github.com/emiago/sipgo"
 )
 
 // State is how far a call got.
@@ -74,89 +75,57 @@ func (l *Line) Call(ctx context.Context, to string, s Speech) (State, error) {
 	return NoAnswer, nil
 }
 
-// attempt dials once.
-func (l *Line) attempt(ctx context.Context, number string, s Speech) (state State, err error) {
-	d, err := l.newDialog(rand.Text(), false)
-	if err != nil {
-		return NoAnswer, err
-	}
-	l.trunk.enter()
-	defer func() { l.trunk.leave(err == nil) }()
-	defer d.hangUp()
-	if err := d.openAudio(); err != nil {
-		return NoAnswer, cannotListen(err)
-	}
-	d.ring(ctx, number, s)
-	if d.answered && d.audio.agreed() {
-		l.trunk.gotThrough()
-		state = d.talk(ctx, s)
-		if state == KeyPressed || d.hungUp || ctx.Err() != nil {
-			return state, nil
-		}
-		return state, context.Cause(d.ctx)
-	}
-	if ctx.Err() != nil {
-		return NoAnswer, nil
-	}
-	state, err = d.failure()
-	if err == nil && (d.rang || state == Busy) {
-		l.trunk.gotThrough()
-	}
-	return state, err
+// maxCalls bounds the calls in progress or just ended. Beyond it, callers hear busy.
+const maxCalls = 1024
+
+// call is one call in either direction.
+type call struct {
+	line     *Line
+	agent    *agent
+	id       string
+	ctx      context.Context // ends when the gateway is lost or the line closed
+	abort    context.CancelCauseFunc
+	answered atomic.Bool
+	held     atomic.Bool   // the other end does not listen
+	key      atomic.Uint32 // the first key 1 or 2
+
+	// Set before talk.
+	dialog *sipgo.Dialog
+	media  *diago.DialogMedia
+	due    time.Time // of the next frame
 }
 
-// ring sends the INVITE and waits for its final response.
-func (d *dialog) ring(ctx context.Context, number string, s Speech) {
-	wait := d.line.wait
-	ctx, cancel := context.WithTimeout(ctx, wait.ring)
-	defer cancel()
-	defer context.AfterFunc(d.ctx, cancel)()
-	d.target.User, d.to.Address.User = number, number
-	invite := d.newRequest(sip.INVITE)
-	attachSDP(invite, d.audio.offer())
-	d.begin(invite)
-	if !d.until(ctx, wait.reply, d.responded) {
-		return
-	}
-	d.until(ctx, wait.ring, func() bool { return d.progressed || d.completed() })
-	if d.progressed {
-		s.report(Ringing)
-	}
-	d.until(ctx, wait.ring, d.completed)
-}
-
-// noCircuit matches a Reason (RFC 3326) that blames the network rather than the telephone.
-var noCircuit = regexp.MustCompile(`(?i)Q\.850\s*;\s*cause\s*=\s*(34|38|41|42|44|47)\b`)
-
-// failure says why a call came to no talk. The statuses follow RFC 3398 §8.2.6.1.
-func (d *dialog) failure() (State, error) {
-	status := d.status()
+// newCall notes a call until its close, for which Close waits.
+func (l *Line) newCall(id string, incoming bool) (*call, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	switch {
-	case d.ctx.Err() != nil:
-		return NoAnswer, context.Cause(d.ctx)
-	case !d.responded():
-		return NoAnswer, errSilent
-	case d.answered || status == sip.StatusNotAcceptableHere:
-		return NoAnswer, refusal{error: errCodec}
-	case isChallenge(status):
-		return NoAnswer, refusal{error: errLogin}
-	case !d.completed() || status == sip.StatusRequestTimeout:
-		if d.progressed {
-			return NoAnswer, nil
-		}
-		return NoAnswer, refusal{error: callRefused(sip.StatusRequestTimeout)}
-	case noCircuit.MatchString(header(d.response, "Reason")):
-		return NoAnswer, refusal{callRefused(status), !d.rang}
+	case l.ctx.Err() != nil:
+		return nil, errClosed
+	case l.agent == nil:
+		return nil, l.trouble
+	case l.calls[id] != nil, incoming && len(l.calls) >= maxCalls:
+		return nil, errFull
 	}
-	switch status {
-	case 486, 600, 603:
-		return Busy, nil
-	case 480, 487:
-		return NoAnswer, nil
-	case 404, 410, 484, 485, 604:
-		return WrongNumber, nil
-	}
-	// A telephone that rang is not dialled again.
-	maybeFull := !d.rang && (d.response.IsServerError() || status == sip.StatusForbidden)
-	return NoAnswer, refusal{callRefused(status), maybeFull}
+	c := &call{line: l, agent: l.agent, id: id}
+	c.ctx, c.abort = context.WithCancelCause(l.ctx)
+	l.calls[id] = c
+	l.working.Add(1)
+	return c, nil
+}
+
+func (c *call) close() {
+	c.line.mu.Lock()
+	defer c.line.mu.Unlock()
+	c.abort(nil)
+	delete(c.line.calls, c.id)
+	c.line.working.Done()
+}
+
+func (c *call) hungUp() bool { return c.dialog.Context().Err() != nil }
+
+// audible reports whether both ends have agreed on a codec for sound. diago is content with one for keys.
+func (c *call) audible() bool {
+	_, agreed := media.CodecAudioFromList(c.media.MediaSession().CommonCodecs())
+	return agreed
 }

@@ -45,7 +45,7 @@ func TestHowACallEnds(t *testing.T) {
 				say = words(frameTime)
 			}
 			var states []State
-			call(t, l, Speech{Say: say, OnKey: func(bool) []int16 { return say }, OnState: func(s State) { states = append(states, s) }}, c.want)
+			expectCall(t, l, Speech{Say: say, OnKey: func(bool) []int16 { return say }, OnState: func(s State) { states = append(states, s) }}, c.want)
 			if !slices.Equal(states, c.states) {
 				t.Errorf("states = %v, want %v", states, c.states)
 			}
@@ -74,7 +74,7 @@ func TestEveryKeyOfManyCallsArrivesThoughNoByeIsConfirmed(t *testing.T) {
 	}}
 	began := time.Now()
 	for range 120 {
-		calls.Go(func() { call(t, l, speech, KeyPressed) })
+		calls.Go(func() { expectCall(t, l, speech, KeyPressed) })
 	}
 	calls.Wait()
 	if took := time.Since(began); keys.Load() != 120 || took > 20*time.Second {
@@ -87,7 +87,7 @@ func TestNothingIsSaidToAnAnnouncement(t *testing.T) {
 	t.Parallel()
 	ear := newPort(t, "127.0.0.1")
 	g := gateway(t, respond(183, describing(ear.number(), typePCMA, typeEvents)), pause(500), respond(480, empty), getAck)
-	call(t, start(t, Config{Gateway: g.Addr}), Speech{Say: words(time.Second)}, NoAnswer)
+	expectCall(t, start(t, Config{Gateway: g.Addr}), Speech{Say: words(time.Second)}, NoAnswer)
 	ear.hearsNothing()
 }
 
@@ -98,7 +98,7 @@ func TestAKeyBeforeTheAnswerDoesNotCount(t *testing.T) {
 		`<nop><action><assignstr assign_to="via" value="[last_Via:]"/></action></nop>`, request("INFO", 1, keyOne), get(481), pause(1000),
 		strings.Replace(respond(200, empty), "[last_Via:]", "[$via]", 1), getAck, getBye, okay)
 	// The press begins during the announcement, and is still held at the answer.
-	call(t, start(t, Config{Gateway: g.Addr}), Speech{Say: words(frameTime), OnState: func(State) {
+	expectCall(t, start(t, Config{Gateway: g.Addr}), Speech{Say: words(frameTime), OnState: func(State) {
 		var number uint16
 		siptest.Await(t, "SIPp logs the port", func() bool { n, _ := fmt.Sscanf(g.Log(), "audio %d from", &number); return n == 1 })
 		ear.press(netip.AddrPortFrom(netip.MustParseAddr("127.0.0.1"), number), typeEvents, 1)
@@ -119,7 +119,7 @@ func TestSoundAndKeysFollowAReInvite(t *testing.T) {
 	var calls sync.WaitGroup
 	defer calls.Wait()
 	calls.Go(func() {
-		call(t, l, Speech{Say: words(10 * time.Second), OnKey: func(going bool) []int16 {
+		expectCall(t, l, Speech{Say: words(10 * time.Second), OnKey: func(going bool) []int16 {
 			if going {
 				t.Error("took a key from another address or payload type")
 			}
@@ -139,7 +139,7 @@ func TestSoundAndKeysFollowAReInvite(t *testing.T) {
 func TestACallOnHoldEndsUnheard(t *testing.T) {
 	t.Parallel()
 	g := gateway(t, respond(200, usualAudio()+"a=inactive\n"), getAck, getBye, okay)
-	call(t, start(t, Config{Gateway: g.Addr}, func(w *timings) { w.talk = time.Second }), Speech{Say: words(frameTime)}, PickedUp)
+	expectCall(t, start(t, Config{Gateway: g.Addr}, func(w *timings) { w.talk = time.Second }), Speech{Say: words(frameTime)}, PickedUp)
 	awaitLog(t, g, followed, 1)
 }
 
@@ -205,7 +205,7 @@ func TestADeadTrunkRestsTheLine(t *testing.T) {
 				}
 			}
 			siptest.Await(t, "usable, with its trouble", func() bool { c := l.Condition(); return c.Usable && c.Trouble != nil })
-			call(t, l, Speech{}, Busy)
+			expectCall(t, l, Speech{}, Busy)
 			awaitTrouble(t, l, nil)
 		})
 	}

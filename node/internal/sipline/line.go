@@ -4,10 +4,6 @@
 // It never bridges, transfers or redirects a call, and never logs a number, a
 // password or a packet. SIP messages go to the gateway's address and are taken
 // from there only, whatever their headers say.
-//
-// Messages are parsed by diago and its SIP stack, sipgo. Their dialogs are not
-// used: those follow Contact and Route to any host, refuse keys sent by INFO,
-// and log whole packets.
 package sipline
 
 import (
@@ -71,11 +67,10 @@ type Line struct {
 	stop, endGrace   context.CancelCauseFunc
 	working, reading sync.WaitGroup
 
-	mu       sync.Mutex
-	socket   *socket // nil only while there is a trouble
-	trouble  error
-	dialogs  map[string]*dialog // by Call-ID
-	incoming int                // how many of them the gateway began
+	mu      sync.Mutex
+	agent   *agent // nil only while there is a trouble
+	trouble error
+	calls   map[string]*call // by Call-ID
 }
 
 // Open starts a line. It never blocks: what goes wrong shows in Condition and is retried.
@@ -85,7 +80,7 @@ func open(cfg Config, wait timings) *Line {
 	cfg.Log = cmp.Or(cfg.Log, zap.NewNop())
 	l := &Line{
 		cfg: cfg, wait: wait, slots: make(chan struct{}, max(cfg.Lines, 1)), opened: make(chan struct{}),
-		noise: rate.Sometimes{Interval: time.Minute}, trouble: ErrStarting, dialogs: map[string]*dialog{},
+		noise: rate.Sometimes{Interval: time.Minute}, trouble: ErrStarting, calls: map[string]*call{},
 	}
 	l.ctx, l.stop = context.WithCancelCause(context.Background())
 	l.grace, l.endGrace = context.WithCancelCause(context.Background())
@@ -116,9 +111,12 @@ func (l *Line) Condition() Condition {
 // Close hangs up every call and frees the port.
 func (l *Line) Close() error {
 	l.mu.Lock()
-	l.stop(errClosed) // under the lock, so that no dialog begins during the wait
+	l.stop(errClosed) // under the lock, so that no call begins during the wait
 	l.mu.Unlock()
-	timer := time.AfterFunc(closeGrace, func() { l.endGrace(errClosed) })
+	timer := time.AfterFunc(closeGrace, func() {
+		l.endGrace(errClosed)
+		l.closeSocket(errClosed) // which ends the wait for an ACK
+	})
 	defer timer.Stop()
 	l.working.Wait()
 	l.closeSocket(errClosed)

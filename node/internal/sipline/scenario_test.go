@@ -19,6 +19,9 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const mobile = "13800000001"
 
+// RTP payload types.
+const typePCMU, typePCMA, typeEvents = 0, 8, 101
+
 func words(d time.Duration) []int16 { return slices.Repeat([]int16{1000}, len(silence(d))) }
 
 // start opens a line with short pauses. Its timeouts stay long unless a test is about them.
@@ -41,7 +44,7 @@ func watchful(w *timings) {
 	w.reply, w.probe, w.register = 2*time.Second, 100*time.Millisecond, 300*time.Millisecond
 }
 
-func call(t *testing.T, l *Line, s Speech, want State) {
+func expectCall(t *testing.T, l *Line, s Speech, want State) {
 	t.Helper()
 	if got, err := l.Call(t.Context(), mobile, s); got != want || err != nil {
 		t.Errorf("Call = %v, %v; want %v", got, err, want)
@@ -128,7 +131,7 @@ type port struct {
 }
 
 func newPort(t *testing.T, ip string) port {
-	conn, err := listenEven(netip.MustParseAddr(ip))
+	conn, err := net.ListenUDP("udp", &net.UDPAddr{IP: net.ParseIP(ip)})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -140,7 +143,7 @@ func (p port) number() uint16 { return localAddress(p.UDPConn).Port() }
 
 func (p port) next(limit time.Duration) ([]byte, netip.AddrPort) {
 	_ = p.SetReadDeadline(time.Now().Add(limit))
-	packet := make([]byte, maxMessage)
+	packet := make([]byte, 1<<14)
 	n, from, _ := p.ReadFromUDPAddrPort(packet)
 	return packet[:max(n, 0)], from
 }

@@ -1,6 +1,7 @@
 package sipline
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -11,28 +12,18 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"github.com/emiago/diago/media"
 	"github.com/emiago/sipgo/sip"
 	"go.uber.org/zap"
 )
 
-// socket is the line's SIP port.
+// socket is the line's SIP port. It gives diago only well-formed messages from the gateway.
 type socket struct {
-	conn          *net.UDPConn
+	*net.UDPConn
+	line          *Line
 	gateway, self netip.AddrPort
 	heard         atomic.Uint64 // messages from the gateway
-}
-
-// send is the only way out for a SIP message. A failed write counts as a lost packet.
-func (s *socket) send(msg sip.Message, port uint16) {
-	_, _ = s.conn.WriteToUDPAddrPort([]byte(msg.String()), netip.AddrPortFrom(s.gateway.Addr(), port))
-}
-
-// replyPort is where the gateway expects the response (RFC 3261 §18.2.2, RFC 3581).
-func replyPort(req *sip.Request) uint16 {
-	if source, err := netip.ParseAddrPort(req.Source()); err == nil && req.Via().Params.Has("rport") {
-		return source.Port()
-	}
-	return uint16(cmp.Or(req.Via().Port, sip.DefaultUdpPort))
+	ready         func()
 }
 
 func splitAddress(address string) (host, port string) {
@@ -64,80 +55,86 @@ func localAddress(conn *net.UDPConn) netip.AddrPort {
 
 // listen opens the socket, or opens it again if either end has a new address.
 // Only the supervisor calls it.
-func (l *Line) listen() error {
+func (l *Line) listen() (*agent, error) {
 	ctx, cancel := context.WithTimeout(l.ctx, l.wait.reply)
 	defer cancel()
 	gateway, err := resolve(ctx, l.cfg.Gateway)
 	if err != nil {
-		return errNoRoute
+		return nil, errNoRoute
 	}
 	self, err := resolve(ctx, l.cfg.Listen)
 	if err != nil {
-		return cannotListen(err)
+		return nil, cannotListen(err)
 	}
 	if self.Addr().IsUnspecified() {
 		route, err := net.DialUDP("udp", nil, net.UDPAddrFromAddrPort(gateway)) // sends nothing
 		if err != nil {
-			return errNoRoute
+			return nil, errNoRoute
 		}
 		self = netip.AddrPortFrom(localAddress(route).Addr(), self.Port())
 		_ = route.Close()
 	}
 	if self == gateway { // the line would answer its own probes
-		return errNoRoute
+		return nil, errNoRoute
 	}
-	if old := l.socket; old != nil {
-		if old.gateway == gateway && old.self.Addr() == self.Addr() {
-			return nil
+	l.mu.Lock()
+	old := l.agent
+	l.mu.Unlock()
+	if old != nil {
+		if old.socket.gateway == gateway && old.socket.self.Addr() == self.Addr() {
+			return old, nil
 		}
 		l.closeSocket(errSilent)
 	}
 	conn, err := net.ListenUDP("udp", net.UDPAddrFromAddrPort(self))
 	if err != nil {
-		return cannotListen(err)
+		return nil, cannotListen(err)
 	}
 	_ = conn.SetReadBuffer(1 << 20) // every line may be answered at once
-	s := &socket{conn: conn, gateway: gateway, self: localAddress(conn)}
+	a := l.newAgent(&socket{UDPConn: conn, line: l, gateway: gateway, self: localAddress(conn)})
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.socket = s
-	l.reading.Go(func() { l.read(s) })
-	return nil
+	l.agent = a
+	return a, nil
 }
 
 func (l *Line) closeSocket(why error) {
 	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.socket != nil {
-		_ = l.socket.conn.Close()
+	a := l.agent
+	l.agent, l.trouble = nil, why
+	l.mu.Unlock()
+	if a != nil {
+		a.close()
 	}
-	l.socket, l.trouble = nil, why
 }
 
-// maxMessage is the longest SIP message that is read, in bytes.
-const maxMessage = 16 << 10
+// WriteTo sends to the gateway only. A failed write counts as a lost packet.
+func (s *socket) WriteTo(packet []byte, to net.Addr) (int, error) {
+	_, _ = s.WriteToUDPAddrPort(packet, netip.AddrPortFrom(s.gateway.Addr(), to.(*net.UDPAddr).AddrPort().Port()))
+	return len(packet), nil
+}
 
-func (l *Line) read(s *socket) {
-	packet := make([]byte, maxMessage)
+func (s *socket) ReadFrom(packet []byte) (int, net.Addr, error) {
+	s.ready()
 	for {
-		n, from, err := s.conn.ReadFromUDPAddrPort(packet)
+		n, from, err := s.ReadFromUDP(packet)
 		switch {
 		case errors.Is(err, net.ErrClosed):
-			return
+			return 0, nil, err
 		case err != nil || n <= len("\r\n\r\n"): // a keep-alive
-			continue
-		case from.Addr().Unmap() != s.gateway.Addr():
-			l.logDropped("not from the gateway")
-			continue
+		case from.AddrPort().Addr().Unmap() != s.gateway.Addr():
+			s.line.logDropped("not from the gateway")
+		default:
+			msg := parse(packet[:n])
+			if msg == nil {
+				s.line.logDropped("malformed")
+				continue
+			}
+			s.heard.Add(1)
+			if !s.intercept(msg, from) {
+				return n, from, nil
+			}
 		}
-		msg := parse(packet[:n])
-		if msg == nil {
-			l.logDropped("malformed")
-			continue
-		}
-		s.heard.Add(1)
-		msg.SetSource(from.String())
-		l.dispatch(s, msg)
 	}
 }
 
@@ -158,37 +155,8 @@ func parse(packet []byte) sip.Message {
 	if !addressed || msg.CallID() == nil || msg.CSeq() == nil {
 		return nil
 	}
+	if body, _, _ := bytes.Cut(msg.Body(), []byte("m=video")); len(body) > 0 { // diago panics on some descriptions, and then keeps the call's lock
+		_ = (&media.MediaSession{Codecs: codecs()}).RemoteSDP(body, false)
+	}
 	return msg
-}
-
-// dispatch hands a message to its dialog, or answers a request that has none.
-func (l *Line) dispatch(s *socket, msg sip.Message) {
-	l.mu.Lock()
-	d := l.dialogs[msg.CallID().Value()]
-	l.mu.Unlock()
-	if d != nil {
-		select {
-		case d.inbox <- msg:
-		default: // the gateway will repeat it
-		}
-		return
-	}
-	req, ok := msg.(*sip.Request)
-	if !ok || req.IsAck() {
-		return
-	}
-	status := sip.StatusMethodNotAllowed
-	switch {
-	case req.To().Params.Has("tag") || req.IsCancel():
-		status = sip.StatusCallTransactionDoesNotExists
-	case req.Method == sip.OPTIONS:
-		status = sip.StatusOK
-	case req.IsInvite():
-		if d, err := l.newDialog(req.CallID().Value(), true); err == nil {
-			go l.takeCall(d, req) // Close waits for the dialog
-			return
-		}
-		status = sip.StatusBusyHere
-	}
-	s.send(newResponse(req, status), replyPort(req))
 }

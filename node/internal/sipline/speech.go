@@ -2,6 +2,7 @@ package sipline
 
 import (
 	"context"
+	"slices"
 	"time"
 )
 
@@ -32,50 +33,37 @@ func (s Speech) report(state State) {
 }
 
 // talk speaks to somebody who has picked up.
-func (d *dialog) talk(ctx context.Context, s Speech) State {
-	call, cancel := context.WithTimeout(d.ctx, d.line.wait.talk)
+func (c *call) talk(ctx context.Context, s Speech) State {
+	talking, cancel := context.WithTimeout(c.ctx, c.line.wait.talk)
 	defer cancel()
 	state := PickedUp
 	s.report(state)
-	interrupted := func() bool { return d.audio.key.Load() != 0 || ctx.Err() != nil }
-	d.play(call, silence(margin), interrupted)
+	interrupted := func() bool { return c.key.Load() != 0 || ctx.Err() != nil }
+	c.play(talking, silence(margin), interrupted)
 	for range sayings {
-		if !d.play(call, s.Say, interrupted) {
+		if !c.play(talking, s.Say, interrupted) {
 			break
 		}
 		if state == PickedUp {
 			state = HeardOut
 			s.report(state)
 		}
-		d.play(call, silence(d.line.wait.pause), interrupted)
+		c.play(talking, silence(c.line.wait.pause), interrupted)
 	}
 	var last []int16
-	switch key := d.audio.key.Load(); {
+	switch key := c.key.Load(); {
 	case key != 0:
 		state = KeyPressed
 		if s.OnKey != nil {
 			last = s.OnKey(key == 1)
 		}
-	case ctx.Err() != nil && !d.hungUp && s.OnStop != nil:
+	case ctx.Err() != nil && !c.hungUp() && s.OnStop != nil:
 		last = s.OnStop()
 	}
-	if len(last) > 0 && d.play(call, last, d.audio.held) {
-		d.play(call, silence(margin), d.audio.held)
+	if len(last) > 0 {
+		c.play(talking, slices.Concat(last, silence(margin)), c.held.Load)
 	}
 	return state
 }
 
 func silence(d time.Duration) []int16 { return make([]int16, d/frameTime*frameSamples) }
-
-// play sends sound in real time and reports whether all of it was sent. It
-// waits while the call is on hold.
-func (d *dialog) play(ctx context.Context, sound []int16, interrupted func() bool) bool {
-	over := func() bool { return d.hungUp || ctx.Err() != nil || interrupted() }
-	for len(sound) > 0 {
-		if d.until(ctx, time.Until(d.audio.due), over) {
-			return false
-		}
-		sound = d.audio.sendFrame(sound)
-	}
-	return true
-}

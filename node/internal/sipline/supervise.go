@@ -2,12 +2,14 @@ package sipline
 
 import (
 	"cmp"
+	"context"
 	"crypto/rand"
 	"errors"
 	"strconv"
 	"sync"
 	"time"
 
+	"github.com/emiago/sipgo"
 	"github.com/emiago/sipgo/sip"
 	"go.uber.org/zap"
 )
@@ -16,19 +18,20 @@ import (
 func (l *Line) supervise() {
 	opened := sync.OnceFunc(func() { close(l.opened) })
 	reg := registration{callID: rand.Text(), seconds: 120}
+	var a *agent
 	alive := false
 	for {
 		var err error
 		if !alive {
-			err = l.listen()
+			a, err = l.listen()
 		}
 		if err == nil {
 			opened()
-			err = l.probe()
+			err = l.probe(a)
 		}
 		alive = err == nil
 		if alive && l.cfg.Register {
-			err = reg.renew(l)
+			err = reg.renew(l, a)
 		}
 		if !alive && reg.trouble == nil {
 			reg.due = time.Time{}
@@ -56,22 +59,18 @@ func (l *Line) setTrouble(err error) {
 }
 
 // probe sends OPTIONS. If nothing at all comes from the gateway, it ends every call.
-func (l *Line) probe() error {
-	d, err := l.newDialog(rand.Text(), false)
-	if err != nil {
-		return err
-	}
-	defer d.close()
-	heard := d.socket.heard.Load()
-	d.begin(d.newRequest(sip.OPTIONS))
-	d.until(l.ctx, l.wait.reply, d.responded)
-	if d.socket.heard.Load() != heard || l.ctx.Err() != nil {
+func (l *Line) probe(a *agent) error {
+	heard := a.socket.heard.Load()
+	ctx, cancel := context.WithTimeout(l.ctx, l.wait.reply)
+	defer cancel()
+	_, _ = a.client.Do(ctx, sip.NewRequest(sip.OPTIONS, a.target))
+	if a.socket.heard.Load() != heard || l.ctx.Err() != nil {
 		return nil
 	}
 	l.setTrouble(errSilent) // before any Call returns
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for _, call := range l.dialogs {
+	for _, call := range l.calls {
 		call.abort(errSilent)
 	}
 	return errSilent
@@ -88,13 +87,13 @@ type registration struct {
 }
 
 // renew registers if that is due, and returns the outcome of the last attempt.
-func (r *registration) renew(l *Line) error {
+func (r *registration) renew(l *Line, a *agent) error {
 	if time.Now().Before(r.due) {
 		return r.trouble
 	}
-	status := r.send(l)
+	status := r.send(l, a)
 	if status == sip.StatusIntervalToBrief {
-		status = r.send(l)
+		status = r.send(l, a)
 	}
 	switch {
 	case status < 200:
@@ -116,21 +115,25 @@ func (r *registration) renew(l *Line) error {
 }
 
 // send returns the status of the gateway's response, or 0.
-func (r *registration) send(l *Line) int {
-	d, err := l.newDialog(r.callID, false)
-	if err != nil {
+func (r *registration) send(l *Line, a *agent) int {
+	ctx, cancel := context.WithTimeout(l.ctx, l.wait.reply)
+	defer cancel()
+	self, user := a.socket.self, a.ua.Name()
+	req := sip.NewRequest(sip.REGISTER, a.target)
+	req.AppendHeader(&sip.ToHeader{Address: sip.Uri{User: user, Host: a.target.Host}})
+	req.AppendHeader(&sip.ContactHeader{Address: sip.Uri{User: user, Host: self.Addr().String(), Port: int(self.Port())}})
+	req.AppendHeader(new(sip.CallIDHeader(r.callID)))
+	req.AppendHeader(&sip.CSeqHeader{SeqNo: r.seq + 1, MethodName: sip.REGISTER})
+	req.AppendHeader(sip.NewHeader("Expires", strconv.Itoa(r.seconds)))
+	r.seq += 2
+	res, _ := a.client.Do(ctx, req)
+	if res != nil && isChallenge(res.StatusCode) && l.cfg.Password != "" {
+		res, _ = a.client.DoDigestAuth(ctx, req, res, sipgo.DigestAuth{Username: cmp.Or(l.cfg.Login, l.cfg.Number), Password: l.cfg.Password})
+	}
+	if res == nil {
 		return 0
 	}
-	defer d.close()
-	d.from.Address.User = d.contact.Address.User
-	d.to.Address, d.seq = d.from.Address, r.seq
-	req := d.newRequest(sip.REGISTER)
-	req.AppendHeader(sip.NewHeader("Expires", strconv.Itoa(r.seconds)))
-	d.begin(req)
-	if d.until(l.ctx, l.wait.reply, d.completed) {
-		least, _ := strconv.Atoi(header(d.response, "Min-Expires"))
-		r.seconds = max(r.seconds, least)
-	}
-	r.seq = d.seq
-	return d.status()
+	least, _ := strconv.Atoi(header(res, "Min-Expires"))
+	r.seconds = max(r.seconds, least)
+	return res.StatusCode
 }

@@ -50,7 +50,7 @@ func TestTheLineRegistersAgainAfterARestart(t *testing.T) {
 		g.Start()
 		awaitLog(t, g, "bound post", 1)
 		awaitTrouble(t, l, nil)
-		call(t, l, Speech{}, Busy)
+		expectCall(t, l, Speech{}, Busy)
 	}
 }
 

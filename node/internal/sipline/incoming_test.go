@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"net/netip"
+	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -17,7 +18,7 @@ import (
 )
 
 func callerSends(uri, method string, seq int, rest string) string {
-	return requestBetween("From: <"+uri+">;tag=c\nTo: <sip:line@county>[peer_tag_param]", method, seq, rest)
+	return requestBetween("From: <"+uri+">;tag=c\nTo: <sip:line@county>[peer_tag_param]\nContact: <sip:[local_ip]:[local_port]>", method, seq, rest)
 }
 
 func TestCallsComeInWhileEveryLineIsInUse(t *testing.T) {
@@ -63,8 +64,8 @@ func TestACallFromAnotherAddressIsDropped(t *testing.T) {
 // rawRequest names no address for sound, so that no damaged copy of it does.
 func rawRequest(method string, from port, id int) string {
 	return fmt.Sprintf("%s sip:line@county SIP/2.0\r\nVia: SIP/2.0/UDP %s;rport;branch=z9hG4bK%d\r\nFrom: \"Gao\" <sip:%s@county>;tag=c\r\n"+
-		"To: <sip:line@county>\r\nCall-ID: %04[3]d\r\nCSeq: 1 %[1]s\r\nContact: <sip:county>\r\n\r\n"+
-		"v=0\r\nc=IN IP4 0.0.0.0\r\nm=audio 9 RTP/AVP 8 101\r\na=rtpmap:101 telephone-event/8000\r\n", method, from.LocalAddr(), id, mobile)
+		"To: <sip:line@county>\r\nCall-ID: %04[3]d\r\nCSeq: 1 %[1]s\r\nContact: <sip:%[2]s>\r\n\r\n"+
+		"v=0\r\no=- 1 1 IN IP4 0.0.0.0\r\nc=IN IP4 0.0.0.0\r\nm=audio 9 RTP/AVP 8 101\r\na=rtpmap:101 telephone-event/8000\r\n", method, from.LocalAddr(), id, mobile)
 }
 
 func (p port) sends(l *Line, text string) {
@@ -72,10 +73,10 @@ func (p port) sends(l *Line, text string) {
 }
 
 // gets waits for a message that contains every part.
-func (p port) gets(parts ...string) {
+func (p port) gets(parts ...string) (packet []byte) {
 	p.t.Helper()
 	for found := false; !found; {
-		packet, _ := p.next(30 * time.Second)
+		packet, _ = p.next(30 * time.Second)
 		if len(packet) == 0 {
 			p.t.Fatalf("never received %q", parts)
 		}
@@ -84,6 +85,7 @@ func (p port) gets(parts ...string) {
 			found = found && bytes.Contains(packet, []byte(part))
 		}
 	}
+	return packet
 }
 
 func TestLostPacketsAreRepeatedAndRepeatedOnesCountOnce(t *testing.T) {
@@ -96,10 +98,11 @@ func TestLostPacketsAreRepeatedAndRepeatedOnesCountOnce(t *testing.T) {
 	}}, func(w *timings) { w.talk = frameTime })
 	g.sends(l, rawRequest("INVITE", g, 1)+"m=video 9 RTP/AVP 99\r\n")
 	g.sends(l, rawRequest("INVITE", g, 1))
+	to, answer := regexp.MustCompile(`To: .*`), []byte(nil)
 	for range 3 {
-		g.gets("200 OK", "m=video 0 ")
+		answer = g.gets("200 OK", "m=video 0 ")
 	}
-	g.sends(l, rawRequest("ACK", g, 1))
+	g.sends(l, to.ReplaceAllLiteralString(strings.Replace(rawRequest("ACK", g, 1), "z9hG4bK", "z9hG4bKack", 1), string(to.Find(answer))))
 	g.gets("BYE sip:")
 	g.gets("BYE sip:")
 	if calls.Load() != 1 {
