@@ -96,8 +96,9 @@ func TestLostPacketsAreRepeatedAndRepeatedOnesCountOnce(t *testing.T) {
 		calls.Add(1)
 		return Speech{Say: words(frameTime)}
 	}}, func(w *timings) { w.talk = frameTime })
-	g.sends(l, rawRequest("INVITE", g, 1)+"m=video 9 RTP/AVP 99\r\n")
-	g.sends(l, rawRequest("INVITE", g, 1))
+	for range 2 {
+		g.sends(l, rawRequest("INVITE", g, 1)+"m=video 9 RTP/AVP 99\r\n")
+	}
 	to, answer := regexp.MustCompile(`To: .*`), []byte(nil)
 	for range 3 {
 		answer = g.gets("200 OK", "m=video 0 ")
