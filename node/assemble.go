@@ -150,7 +150,7 @@ func (n *Node) newBells(env Environment) {
 	line := lifeline.New(b, n.intake, n.monitor)
 	n.notifier = notify.New(notify.Config{
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor,
-		OpenModem: env.Modem, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For, Voice: n.phrases,
+		OpenModem: env.Modem, OpenLine: env.line, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For, Voice: n.phrases,
 	})
 }
 
@@ -188,11 +188,7 @@ func (n *Node) newHealth() {
 	n.health = health.New(health.Config{
 		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
-		ModemSpeaks: n.notifier.ModemTests().Speaks, OperatorTexts: n.notifier.OperatorTexts,
-		Line: func() api.LineReport {
-			l := n.notifier.Line()
-			return api.LineReport{State: l.State, Lines: uint32(l.Lines), LeftToday: uint32(max(l.LeftToday, 0))}
-		},
+		ModemSpeaks: n.notifier.ModemTests().Speaks, OperatorTexts: n.notifier.OperatorTexts, Line: n.notifier.Line,
 		OpenIncidents: n.view.CountOpen, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {

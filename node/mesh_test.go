@@ -25,7 +25,9 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/notify"
 	"hivemesh/node/internal/rollout"
+	"hivemesh/node/internal/sipline"
 )
 
 // mesh is the demo county in one process and in virtual time: real raft, memberlist, disks, TLS and handlers over a
@@ -44,6 +46,7 @@ type mesh struct {
 	synced  bool        // every machine has a time server, so a station alone believes its clock after months without power
 
 	modem func(device string) (io.ReadWriteCloser, error)
+	line  func(sipline.Config) notify.Dialler
 	boxes map[string]rollout.Box
 
 	stations []string // those that startCounty has started
@@ -177,7 +180,7 @@ func (m *mesh) startAt(name, machine string) {
 	}
 	faults := m.bad[name].Faults()
 	faults.Ballast = 4 << 10 // tests that search a station's files would read 16 MB each time
-	n, err := OpenIn(Environment{Network: host, Listen: m.listener(machine), Disk: faults, History: m.history, Modem: m.modem, Box: m.boxes[name]}, m.configs[name], m.log(name))
+	n, err := OpenIn(Environment{Network: host, Listen: m.listener(machine), Disk: faults, History: m.history, Modem: m.modem, line: m.line, Box: m.boxes[name]}, m.configs[name], m.log(name))
 	if err != nil {
 		m.t.Fatalf("start %s: %v", name, err)
 	}

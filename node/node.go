@@ -45,6 +45,7 @@ import (
 	"hivemesh/node/internal/rollout"
 	"hivemesh/node/internal/scheduler"
 	"hivemesh/node/internal/signin"
+	"hivemesh/node/internal/sipline"
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/internal/view"
@@ -130,6 +131,7 @@ type Environment struct {
 	Box     rollout.Box                                      // for upgrades; zero: they are off
 
 	Modem func(device string) (io.ReadWriteCloser, error) // nil: a serial line
+	line  func(sipline.Config) notify.Dialler             // nil: SIP over UDP
 }
 
 // OpenIn is Open in a given environment.

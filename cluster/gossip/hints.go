@@ -32,7 +32,7 @@ type Hints struct {
 	Voter          Candidacy
 	Reach          Reach // whether it can be dialled
 	Admits         bool  // it holds the county's authority, and admits new stations
-	Modem          bool  // it has a modem, and takes calls
+	Modem          bool  // it has a modem or a telephone line, and takes calls
 }
 
 // Reach is what a station has found out about whether others can dial it.

@@ -26,7 +26,8 @@ func (c *climb) chooseCall(s summoned, age time.Duration, whyNot string, byModem
 		c.call(s, byLine, whyNot, due && (whyNot != "" || c.isFree(s, number)))
 	case byModem:
 		c.call(s, api.ByCall, whyNot, modemDue)
-	case c.line == nil, c.others.anyModem, l.took(api.ByCall, s.Summons) != nil, c.sentElsewhere(c.alarm.Incident, s, api.ByCall):
+	case c.others.anyModem, !c.servesCellOf(c.alarm.Incident):
+	case l.took(api.ByCall, s.Summons) != nil, c.sentElsewhere(c.alarm.Incident, s, api.ByCall):
 	case c.withinBudgetLocked(byLine, true):
 		c.explain(s, api.ByCall, cmp.Or(whyNot, api.BellFailed))
 	default:

@@ -3,6 +3,7 @@ package notify
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -62,9 +63,15 @@ func (n *Notifier) lineSays(c phrases.Call) bool {
 	return n.line != nil && n.line.Condition().Usable && n.cfg.Voice.CanSay(c)
 }
 
+// servesCellOf reports whether this station has a line and follows an incident's record. Of another cell's alarm it does not
+// learn who has answered, so it could not stop calling.
+func (n *Notifier) servesCellOf(i *alerts.Incident) bool {
+	return n.line != nil && slices.Contains(n.cfg.Peer.Cells(), i.Cell)
+}
+
 // lineCallsForLocked reports whether the line can take the summonses of an incident.
 func (n *Notifier) lineCallsForLocked(i *alerts.Incident) bool {
-	return n.lineSays(phrases.Call{Drill: i.Raised.Drill, Then: phrases.Keys}) && n.withinBudgetLocked(byLine, true)
+	return n.servesCellOf(i) && n.lineSays(phrases.Call{Drill: i.Raised.Drill, Then: phrases.Keys}) && n.withinBudgetLocked(byLine, true)
 }
 
 // lineFailed reports whether the gateway has just refused a ladder's call. l may be nil.

@@ -12,29 +12,20 @@ import (
 	"hivemesh/node/internal/sipline"
 )
 
-// LineStatus is the state of a station's SIP line.
-type LineStatus struct {
-	State                   string // api.DeviceNone and the like
-	Lines, Calls, LeftToday int
-}
-
-// Line returns the state of the SIP line.
-func (n *Notifier) Line() LineStatus {
+// Line returns the state of the SIP line, api.DeviceNone without one.
+func (n *Notifier) Line() api.LineReport {
 	set := n.cfg.Settings.SIP
 	if set == nil {
-		return LineStatus{State: api.DeviceNone}
+		return api.LineReport{State: api.DeviceNone}
 	}
-	s := LineStatus{State: deviceState(len(n.lineTroubles()) == 0), Lines: set.Lines}
+	s := api.LineReport{State: deviceState(len(n.lineTroubles()) == 0), Lines: uint32(set.Lines)}
 	if errors.Is(n.lineTrouble(), sipline.ErrStarting) {
 		s.State = api.DeviceStarting
-	}
-	if n.line != nil {
-		s.Calls = n.line.Condition().Calls
 	}
 	size, _ := n.sizeOf(byLine)
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	s.LeftToday = n.budget.Left(byLine, size)
+	s.LeftToday = uint32(n.budget.Left(byLine, size))
 	return s
 }
 
@@ -63,8 +54,8 @@ func (n *Notifier) lineTroubles() (out []monitor.Trouble) {
 	return out
 }
 
-// TestCall calls a number by the line that the settings name, outside the budget, and asks for a key.
-func (n *Notifier) TestCall(ctx context.Context, number string, onState func(sipline.State)) (sipline.State, error) {
+// testCall calls a number by the line that the settings name, outside the budget, and asks for a key.
+func (n *Notifier) testCall(ctx context.Context, number string, onState func(sipline.State)) (sipline.State, error) {
 	if n.line == nil {
 		return sipline.NoAnswer, n.lineTrouble()
 	}

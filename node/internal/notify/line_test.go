@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/config"
 	"hivemesh/node/internal/phrases"
@@ -99,20 +98,17 @@ func TestTheModemCallsWhenTheLineCannot(t *testing.T) {
 	}
 }
 
-func TestAModemLeavesTheCallsToAnotherStationsLineWhileItHearsFromIt(t *testing.T) {
-	atThePost(t, func(p *post) {
+// elsewhere is the peer of a post in another cell.
+type elsewhere struct{ Peer }
+
+func (elsewhere) Cells() []alerts.CellID { return []alerts.CellID{"other"} }
+
+func TestAPostsLineLeavesAnotherCellsAlarmsAlone(t *testing.T) {
+	withALine(t, 30, "", func(p *post, _ *gateway) {
+		p.notifier.cfg.Peer = elsewhere{p.notifier.cfg.Peer}
 		in := p.Raise(alerts.Raised{Category: "fire"})
-		b, _ := wire.Canonical.Marshal(claim{Incident: in, Line: true})
-		for range 20 {
-			p.wait(claimEvery)
-			p.notifier.receiveClaim("", roomtest.OtherPost, b)
-		}
-		p.gets("vol-gao", 0, fireText)
-		before := p.phone("vol-gao").Calls()
-		p.wait(claimFor + 5*time.Second)
-		if after := p.phone("vol-gao").Calls(); before != 0 || after != 1 {
-			t.Errorf("the modem made %d calls before the cut, and %d after it", before, after)
-		}
+		p.lineCalls(time.Minute, 0, 0)
+		p.deskSees(in, "vol-gao", "")
 	})
 }
 

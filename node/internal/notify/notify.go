@@ -37,6 +37,7 @@ import (
 type Peer interface {
 	Now() time.Time
 	AgreedTime() (time.Time, bool)
+	Cells() []alerts.CellID
 	HandleTopic(topic string, h cluster.TopicHandler)
 	Cast(priority alerts.Priority, topic string, body []byte, to ...alerts.StationID)
 }
@@ -134,7 +135,7 @@ func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 		n.loadLocked()
 	}
 	if n.cfg.Settings.SIP != nil {
-		n.lineTester.AttachLine(n.TestCall)
+		n.lineTester.AttachLine(n.testCall)
 	}
 	return nil
 }
