@@ -50,14 +50,28 @@ func benchmarkLine(b *testing.B, lines int) {
 	}
 	siptest.Await(b, "the first call", func() bool { return strings.Contains(gateway.Log(), "begin ") })
 	ideal := time.Duration((queuedCalls+lines-1)/lines) * *callLength
-	timeAlerts(b, p, "calling", 2*ideal+time.Minute, func() bool { return strings.Count(gateway.Log(), "\nend ") >= queuedCalls })
-	reportCalls(b, gateway.Log(), ideal)
+	timeAlerts(b, p, "calling", 2*ideal+time.Minute, func() bool { return readCalls(gateway.Log()).done() })
+	c := readCalls(gateway.Log())
+	if !c.done() {
+		b.Fatalf("%d calls to %d people began and %d ended", len(c.begins), len(c.called), len(c.ends))
+	}
 	siptest.Await(b, "every key is an answer", func() bool {
-		return !slices.ContainsFunc(fires, func(in alerts.IncidentID) bool { i, _ := p.n.Incident(in); return len(i.Answers) != calledEach })
+		answers := 0
+		for _, in := range fires {
+			i, _ := p.n.Incident(in)
+			answers += len(i.Answers)
+		}
+		return answers >= len(c.ends)
 	})
+	whole := c.ends[len(c.begins)-1] - c.begins[0]
+	b.ReportMetric(slices.Max(c.begins)-c.begins[0], "last-begins-s")
+	b.ReportMetric(whole, "last-ends-s")
+	b.ReportMetric(whole/ideal.Seconds(), "ratio")
+	b.ReportMetric(float64(len(c.begins)), "calls")
+	b.ReportMetric(float64(c.atOnce), "at-once")
 }
 
-// postWithVolunteers opens a county of villages without a box. A fire there calls only its own village, so that each person gets one call.
+// postWithVolunteers opens a county of villages without a box. The ring of a fire there never widens beyond its village.
 func postWithVolunteers(b *testing.B, line *config.SIP) (p *linePost, villages []alerts.StationID) {
 	stations := []byte("\nstations:\n")
 	for k := range burningVillages {
@@ -97,28 +111,32 @@ func timeAlerts(b *testing.B, p *linePost, name string, limit time.Duration, don
 	b.ReportMetric(took[len(took)-1], name+"-worst-ms")
 }
 
-// reportCalls reads the log of siptest.PressKey.
-func reportCalls(b *testing.B, log string, ideal time.Duration) {
-	var begins, ends []float64
-	called, most := map[string]bool{}, 0
+// gatewayCalls are the calls until everybody has had one. Some have had two by then: a fire to which nobody comes calls
+// neighbours by name.
+type gatewayCalls struct {
+	begins, ends []float64 // seconds
+	called       map[string]bool
+	atOnce       int
+}
+
+func (c gatewayCalls) done() bool {
+	return len(c.called) == queuedCalls && len(c.ends) >= len(c.begins)
+}
+
+// readCalls reads the log of siptest.PressKey.
+func readCalls(log string) gatewayCalls {
+	c := gatewayCalls{called: map[string]bool{}}
 	for line := range strings.Lines(log) {
 		var what, to string
 		var ms float64
 		_, _ = fmt.Sscan(line, &what, &ms, &to)
-		switch what {
-		case "begin":
-			begins, called[to] = append(begins, ms/1e3), true
-		case "end":
-			ends = append(ends, ms/1e3)
+		switch {
+		case what == "begin" && len(c.called) < queuedCalls:
+			c.begins, c.called[to] = append(c.begins, ms/1e3), true
+		case what == "end":
+			c.ends = append(c.ends, ms/1e3)
 		}
-		most = max(most, len(begins)-len(ends))
+		c.atOnce = max(c.atOnce, len(c.begins)-len(c.ends))
 	}
-	if len(called) != queuedCalls || len(begins) != queuedCalls || len(ends) != queuedCalls {
-		b.Fatalf("%d calls to %d people began and %d ended, want %d", len(begins), len(called), len(ends), queuedCalls)
-	}
-	whole := slices.Max(ends) - begins[0]
-	b.ReportMetric(slices.Max(begins)-begins[0], "last-begins-s")
-	b.ReportMetric(whole, "last-ends-s")
-	b.ReportMetric(whole/ideal.Seconds(), "ratio")
-	b.ReportMetric(float64(most), "at-once")
+	return c
 }
