@@ -221,3 +221,13 @@ func TestOnlyDigitsAreDialled(t *testing.T) {
 		}
 	}
 }
+
+// The next INVITE overtook the BYE, so that a gateway saw more calls than it has lines.
+func TestACallKeepsItsLineUntilTheGatewayHasFreedIt(t *testing.T) {
+	t.Parallel()
+	g := gateway(t, pickUp(), getBye, pause(50), `<nop><action><log message="freed"/></action></nop>`, okay)
+	expectCall(t, start(t, Config{Gateway: g.Addr}), Speech{Say: words(frameTime)}, HeardOut)
+	if !strings.Contains(g.Log(), "freed") {
+		t.Error("the line was free before the gateway's")
+	}
+}

@@ -12,7 +12,8 @@ import (
 	"github.com/emiago/sipgo/sip"
 )
 
-// outgoing is a call that the line makes. Its dialog runs apart from the attempt, so that a lost CANCEL or BYE keeps no line busy.
+// outgoing is a call that the line makes. Its dialog runs apart from the attempt, so that a lost CANCEL or BYE keeps a line busy
+// only for releaseTime.
 type outgoing struct {
 	*call
 	left      context.Context    // ends when the attempt returns
@@ -32,7 +33,10 @@ func (l *Line) attempt(ctx context.Context, number string, s Speech) (state Stat
 	l.trunk.enter()
 	defer func() { l.trunk.leave(err == nil) }()
 	left, leave := context.WithCancel(context.Background())
-	defer leave()
+	defer func() {
+		leave()
+		sleep(c.ctx, releaseTime) // until the dialog has ended: the next INVITE must not overtake the BYE
+	}()
 	o := &outgoing{call: c, left: left, responses: make(chan *sip.Response, 16)}
 	go o.run(number)
 	if o.ring(ctx, s) {
