@@ -29,7 +29,7 @@ type MeshInfo struct {
 type Shortage struct {
 	Station alerts.StationID `json:"station"`
 	Way     string           `json:"way" doc:"sms, call, line, webhook, robot or loudspeaker"`
-	What    string           `json:"what" doc:"low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up"`
+	What    string           `json:"what" doc:"low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up; down: the line does not work"`
 }
 
 // What a Shortage says of a budget.

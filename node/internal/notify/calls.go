@@ -17,6 +17,8 @@ var (
 	errGaveWay = fmt.Errorf("%w: the call was put off", notifiers.ErrPermanent)
 	// After errEnough the ladder makes the call again if too few are coming after all.
 	errEnough = fmt.Errorf("%w: enough are coming", notifiers.ErrPermanent)
+	// After errEndMissed the ladder calls again with the end.
+	errEndMissed = fmt.Errorf("%w: the end was not heard", notifiers.ErrPermanent)
 )
 
 // ringing is a call in progress.

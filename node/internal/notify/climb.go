@@ -52,8 +52,11 @@ func (n *Notifier) climbLocked(a *alarm, now time.Time) {
 			if st.Summons != "" && !st.ByLine {
 				c.taken[[2]string{way, st.Summons}]++
 			}
-			if st.Summons != "" && way == api.ByCall {
+			if st.Summons != "" && way == api.ByCall && !slices.Contains(st.Dialled, st.Summons) {
 				c.taken[[2]string{byLine, st.Summons}]++
+			}
+			for _, key := range st.Dialled {
+				c.taken[[2]string{byLine, key}]++
 			}
 		}
 	}

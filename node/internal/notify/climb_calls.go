@@ -23,7 +23,7 @@ func (c *climb) chooseCall(s summoned, age time.Duration, whyNot string, byModem
 	case c.others.hasLine && !l.lineFailed():
 		// The line does not wait for each text: a modem needs minutes for twenty.
 		due := age >= textAfter+callAfter || !c.others.anyModem || isLandline(number)
-		c.call(s, byLine, whyNot, due && (whyNot != "" || c.isFree(s, number)))
+		c.call(s, byLine, whyNot, due)
 	case byModem:
 		c.call(s, api.ByCall, whyNot, modemDue)
 	case c.others.anyModem, !c.servesCellOf(c.alarm.Incident):
@@ -37,26 +37,31 @@ func (c *climb) chooseCall(s summoned, age time.Duration, whyNot string, byModem
 
 // call hands a summons to the line or the modem, or keeps a place for it, so that nobody further away takes that.
 func (c *climb) call(s summoned, way, whyNot string, due bool) {
-	most := maxCalls
+	l, place, most := c.ladders[ladderKey{c.alarm.ID, s.who.Person}], [2]string{way, bell.Key(s.Summons)}, maxCalls
 	if way == byLine {
 		most = maxLineCalls
 	}
+	if way == byLine && l.dialledFor(s.Summons) {
+		taken := c.taken[place] // his own place is among them
+		defer func() { c.taken[place] = taken }()
+		most = taken + 1
+	}
+	wouldDial := way == byLine && whyNot == "" && c.taken[place] < most
 	switch {
-	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(api.ByCall, s.Summons) != nil:
+	case l.took(api.ByCall, s.Summons) != nil:
 	case way == byLine && c.sentElsewhere(c.alarm.Incident, s, api.ByCall):
-		c.taken[[2]string{way, bell.Key(s.Summons)}]++
-	case due:
+		c.taken[place]++
+	case due && (!wouldDial || c.isFree(s)):
 		c.try(s, way, whyNot, most)
 	case whyNot == "":
-		c.taken[[2]string{way, bell.Key(s.Summons)}]++
+		c.taken[place]++
 	}
 }
 
-// isFree reports whether a number is in no call of this station. A limited source's call is put off for a confirmed alarm.
-func (c *climb) isFree(s summoned, number string) bool {
-	r := c.callToLocked(number)
-	waits := c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(api.ByCall, s.Summons) == nil && c.taken[[2]string{byLine, bell.Key(s.Summons)}] < maxLineCalls
-	if r != nil && waits && !c.alarm.payerFor(s.Summons).Limited() {
+// isFree reports whether a person is in no call of this station. A limited source's call is put off for a confirmed alarm.
+func (c *climb) isFree(s summoned) bool {
+	r := c.callToLocked(c.numberOf(s.who.Person))
+	if r != nil && !c.alarm.payerFor(s.Summons).Limited() {
 		c.giveWayLocked(r)
 	}
 	return r == nil

@@ -73,6 +73,18 @@ func (n *Notifier) isComing(l *ladder) bool {
 	return known && i.MergeTarget(n.bell.View.Shown).Answers[l.Person].Coming()
 }
 
+// wentOn reports whether a person has since set off for another alarm. Recorded phrases cannot tell him which of the two is over.
+func (n *Notifier) wentOn(from *alerts.Incident, who alerts.PersonID) bool {
+	from = from.MergeTarget(n.bell.View.Shown)
+	was := from.Answers[who]
+	return slices.ContainsFunc(n.bell.View.Open(), func(to *alerts.Incident) bool {
+		now := to.Answers[who]
+		later := now.Coming() && (!was.Coming() || now.At.After(was.At))
+		calls := to.AlarmOpen() || len(to.Support) > 0 && !to.SupportOver()
+		return later && calls && to.MergeTarget(n.bell.View.Shown).ID != from.ID
+	})
+}
+
 func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *alerts.Point) bell.Ending {
 	if !isPlace(l.Person) {
 		who := n.bell.Listener(l.Person)
@@ -90,7 +102,7 @@ func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) 
 	for name, st := range l.Steps {
 		w, waits := n.way(name), false
 		if name == api.ByCall && st.OwesEnd && n.line != nil {
-			ready := !l.lineFailed() && n.lineSays(n.wordsFor(i, l, ending))
+			ready := !l.lineFailed() && !n.wentOn(i, l.Person) && n.lineSays(n.wordsFor(i, l, ending))
 			if ready || w == nil {
 				w, waits = n.line.way, !ready
 			}

@@ -29,7 +29,7 @@ type gateway struct {
 type lineCall struct {
 	to, said string
 	ended    bool
-	acts     chan rune // 'p' picks up and listens, '1' and '2' are keys
+	acts     chan rune // 'p' picks up and listens, '1' and '2' are keys, 'x' loses the gateway
 }
 
 func withALine(t *testing.T, lines int, modem string, f func(*post, *gateway)) {
@@ -55,6 +55,9 @@ func (*gateway) Close() error { return nil }
 
 func (g *gateway) Condition() (c sipline.Condition) {
 	g.locked(func() { c.Usable = !g.down })
+	if !c.Usable {
+		c.Trouble = errors.New("down")
+	}
 	return c
 }
 
@@ -75,6 +78,9 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 	for state = sipline.NoAnswer; ; state = sipline.HeardOut {
 		select {
 		case act := <-c.acts:
+			if act == 'x' {
+				return state, errors.New("gone")
+			}
 			if act != 'p' {
 				last = s.OnKey(act == '1')
 				return sipline.KeyPressed, nil

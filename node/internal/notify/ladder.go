@@ -47,10 +47,15 @@ type step struct {
 	// Inherited says that he was sent no summons of this alarm, but one of an alike alarm that has ended.
 	Inherited bool `json:"inherited,omitempty"`
 	ByLine    bool `json:"by_line,omitempty"` // the call was handed to the line, not to the modem
+	// Dialled has the keys of the summonses that the line has called him for. Each keeps its place among its wave's calls.
+	Dialled []string `json:"dialled,omitempty"`
 
-	queued       notifiers.Message // that summons
-	ending       bool              // the end is in the queue
-	lineFailedAt time.Time
+	queued notifiers.Message // that summons
+	ending bool              // the end is in the queue
+
+	lineFailedAt time.Time // see lineFailed
+	pickedUpIn   int       // the latest wave in which he picked up
+	endsMissed   int       // calls about the end that he has not heard out
 }
 
 // ladderLocked returns a recipient's ladder, a new one if he has none.
@@ -159,7 +164,7 @@ func (n *Notifier) done(w *way, o notifiers.Outcome) {
 	}
 	st := l.step(w.step())
 	switch {
-	case errors.Is(o.Err, errGaveWay), errors.Is(o.Err, errEnough):
+	case errors.Is(o.Err, errGaveWay), errors.Is(o.Err, errEnough), errors.Is(o.Err, errEndMissed):
 		if errors.Is(o.Err, errGaveWay) {
 			n.budget.Refund(w.name, l.Incident, n.payerOf(l))
 		}

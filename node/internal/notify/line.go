@@ -9,13 +9,18 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/phrases"
 	"hivemesh/node/internal/sipline"
 	"hivemesh/node/notifiers"
 )
 
-// redialAfter is how long the line leaves a call to the modem after the gateway has not carried it.
-const redialAfter = 15 * time.Second
+const (
+	// redialAfter is how long the line leaves a call to the modem before it tries again.
+	redialAfter = 15 * time.Second
+	// endCalls is how often the line calls with the end until it is heard out: he may have no other way to learn of it.
+	endCalls = 3
+)
 
 // Dialler is a sipline.Line. Sockets cannot run in virtual time.
 type Dialler interface {
@@ -74,9 +79,14 @@ func (n *Notifier) lineCallsForLocked(i *alerts.Incident) bool {
 	return n.servesCellOf(i) && n.lineSays(phrases.Call{Drill: i.Raised.Drill, Then: phrases.Keys}) && n.withinBudgetLocked(byLine, true)
 }
 
-// lineFailed reports whether the gateway has just refused a ladder's call. l may be nil.
+// lineFailed reports whether a ladder's call by the line has just failed. l may be nil.
 func (l *ladder) lineFailed() bool {
 	return l != nil && l.Steps[api.ByCall] != nil && time.Since(l.Steps[api.ByCall].lineFailedAt) < redialAfter
+}
+
+// dialledFor reports whether the line has called for a summons. l may be nil.
+func (l *ladder) dialledFor(s alerts.Summons) bool {
+	return l != nil && l.Steps[api.ByCall] != nil && slices.Contains(l.Steps[api.ByCall].Dialled, bell.Key(s))
 }
 
 // dial begins a call, and returns when a line is free: the queue then chooses the next one as late as it can.
@@ -87,6 +97,9 @@ func (n *Notifier) dial(ctx context.Context, m notifiers.Message) error {
 		n.mu.Unlock()
 		n.done(l.way, notifiers.Outcome{Message: m, Err: errGaveWay})
 		return nil
+	}
+	if st := n.ladders[keyOf(m)].step(api.ByCall); !m.Ended && !slices.Contains(st.Dialled, st.Summons) {
+		st.Dialled = append(st.Dialled, st.Summons)
 	}
 	calling, r := n.beginCallLocked(l.ctx, l.way, m)
 	n.mu.Unlock()
@@ -118,27 +131,33 @@ func (n *Notifier) callByLine(ctx context.Context, r *ringing) error {
 	if speech := n.speechOf(r); len(speech.Say) > 0 {
 		state, err = n.line.Call(ctx, r.To, speech)
 	}
-	switch stopped := n.endCall(r); {
+	stopped := n.endCall(r)
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.ladders[k] == nil {
+		return nil
+	}
+	endMissed := r.Ended && stopped == nil && state != sipline.HeardOut
+	switch st := n.ladders[k].step(api.ByCall); {
 	case state == sipline.KeyPressed:
 		return nil
 	case n.line.ctx.Err() != nil:
 		return errGaveWay // it is made after the restart
 	case err != nil:
-		n.mu.Lock()
-		defer n.mu.Unlock()
-		if l := n.ladders[k]; l != nil {
-			l.step(api.ByCall).lineFailedAt = time.Now()
-		}
-		n.reportCall(k, r.Wave, api.BellFailed)
+		st.lineFailedAt = time.Now()
+		n.reportCallLocked(k, r.Wave, api.BellFailed)
 		return errGaveWay
+	case endMissed && st.endsMissed+1 < endCalls:
+		st.endsMissed, st.lineFailedAt = st.endsMissed+1, time.Now()
+		return errEndMissed
 	case stopped != nil && state == sipline.NoAnswer:
-		n.reportCall(k, r.Wave, api.BellStopped)
+		n.reportCallLocked(k, r.Wave, api.BellStopped)
 		return stopped
 	case state == sipline.PickedUp:
-		n.reportCall(k, r.Wave, api.BellHungUp)
+		n.reportCallLocked(k, r.Wave, api.BellHungUp)
 		return stopped
 	default:
-		n.reportCall(k, r.Wave, callSteps[state])
+		n.reportCallLocked(k, r.Wave, callSteps[state])
 		return stopped
 	}
 }
@@ -150,12 +169,22 @@ var callSteps = map[sipline.State]string{
 }
 
 func (n *Notifier) reportCall(k ladderKey, wave int, step string) {
-	if wave == 0 {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.reportCallLocked(k, wave, step)
+}
+
+func (n *Notifier) reportCallLocked(k ladderKey, wave int, step string) {
+	if wave == 0 || n.ladders[k] == nil {
 		return
 	}
+	st := n.ladders[k].step(api.ByCall)
 	row := api.DeliveryUpdate{Person: k.Person, Wave: wave, Rung: alerts.DeliveryUnreachable, At: time.Now(), Notifier: api.ByCall, Reason: step}
 	switch step {
 	case "", api.BellHungUp, api.BellHeardOut, api.BellKeyPressed:
+		st.pickedUpIn = wave
+	}
+	if st.pickedUpIn == wave { // a row never goes back, so what follows a pick-up must keep its state
 		row.Rung = alerts.DeliverySent
 	}
 	n.cfg.Presence.ReportDelivery(k.Incident, []api.DeliveryUpdate{row})

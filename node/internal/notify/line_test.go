@@ -47,6 +47,7 @@ func TestThirtyTelephonesRingAtOnceUntilTheAlarmEnds(t *testing.T) {
 		p.lineCalls(2*time.Second, 31, 1)
 		p.wasSaid(ids[0], fireCall+"noted.", fireEnd)
 		p.wasSaid(ids[2], fireCall+"end.")
+		p.acts(ids[0], 'p')
 		p.lineCalls(3*time.Minute, 31, 0)
 		if _, calls := p.count(ids[:4]); calls > 0 {
 			t.Errorf("the modem made %d calls too", calls)
@@ -119,6 +120,9 @@ func TestWithoutAModemCallsAndEndsWaitForTheLine(t *testing.T) {
 		in := p.Raise(alerts.Raised{Category: "fire"})
 		p.lineCalls(dialled, 0, 0)
 		p.deskSees(in, "vol-gao", api.BellFailed)
+		if short := p.presence.Shortages(); len(short) != 1 || short[0].What != lineDown {
+			t.Errorf("the desk is warned of %v", short)
+		}
 		down(false)
 		p.lineCalls(time.Second, 1, 1)
 		p.restart() // which breaks the call off
@@ -129,8 +133,8 @@ func TestWithoutAModemCallsAndEndsWaitForTheLine(t *testing.T) {
 		p.desk(in, &alerts.StoodDown{})
 		p.lineCalls(time.Minute, 2, 0)
 		down(false)
-		p.wait(2 * time.Minute)
-		p.wasSaid("vol-gao", fireCall, fireCall+"noted.", fireEnd)
+		p.wait(10 * time.Minute) // he never picks up
+		p.wasSaid("vol-gao", fireCall, fireCall+"noted.", fireEnd, fireEnd, fireEnd)
 	})
 }
 
@@ -202,6 +206,34 @@ func TestAConfirmedAlarmTakesOnlyTheLinesThatItNeeds(t *testing.T) {
 		if p.callsTo(ids[1])[0].ended {
 			t.Error("a call was ended whose line nobody needed")
 		}
+	})
+}
+
+func TestSomebodyWhoHasLeftForAnotherAlarmIsNotCalledOff(t *testing.T) {
+	withALine(t, 30, "", func(p *post, _ *gateway) {
+		first := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(dialled)
+		p.acts("vol-gao", '1')
+		p.Raise(alerts.Raised{Category: "missing", Grade: alerts.Grade1})
+		p.wait(dialled)
+		p.acts("vol-gao", '1')
+		p.desk(first, &alerts.StoodDown{})
+		p.lineCalls(time.Minute, 2, 0)
+	})
+}
+
+func TestACallThatIsMadeAgainKeepsItsPlaceAndItsRow(t *testing.T) {
+	withALine(t, 80, "", func(p *post, _ *gateway) {
+		ids := p.volunteers(40)
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(dialled)
+		p.acts(ids[0], 'p')
+		p.acts(ids[0], 'x')
+		p.deskSees(in, ids[0], api.BellFailed)
+		p.lineCalls(time.Minute, 31, 0)
+		p.deskSees(in, ids[0], api.BellNoAnswer)
+		p.desk(in, &alerts.Assigned{Person: ids[1]})
+		p.lineCalls(time.Minute, 32, 0)
 	})
 }
 

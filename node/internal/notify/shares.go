@@ -18,6 +18,8 @@ const (
 	webhookPerDay     = 1000
 	robotPerDay       = 100
 	loudspeakerPerDay = 30
+	// lineDown is the api.Shortage of a line that has a trouble.
+	lineDown = "down"
 	// robotPause lies between two messages of limited sources, which so leave half of the slowest robot's 18 a minute.
 	robotPause = 7 * time.Second
 )
@@ -150,8 +152,11 @@ func (a *alarm) withholds(s summoned) bool {
 	return a.source.Limited() && (why == api.BellShare || why == api.BellAlike)
 }
 
-// shortagesLocked returns the budgets and shares of which the desks must know.
+// shortagesLocked returns the budgets and shares of which the desks must know, and a line that does not work.
 func (n *Notifier) shortagesLocked() (out []api.Shortage) {
+	if n.line != nil && len(n.lineTroubles()) > 0 {
+		out = append(out, api.Shortage{Way: byLine, What: lineDown})
+	}
 	for _, w := range n.ways {
 		add := func(what string) {
 			if s := (api.Shortage{Way: w.kind(), What: what}); !slices.Contains(out, s) {

@@ -173,7 +173,8 @@ func (r *deliveryTracker) sentBy(in alerts.IncidentID, key deliveryKey) (out []a
 
 // wentOut reports whether a message was sent, or a number dialled.
 func wentOut(row api.DeliveryUpdate) bool {
-	return row.Rung == alerts.DeliverySent || slices.Contains([]string{api.BellRinging, api.BellBusy, api.BellNoAnswer, api.BellWrongNumber}, row.Reason)
+	sent := row.Rung == alerts.DeliverySent && row.Reason != api.BellFailed
+	return sent || slices.Contains([]string{api.BellRinging, api.BellBusy, api.BellNoAnswer, api.BellWrongNumber}, row.Reason)
 }
 
 // rows returns all rows of an incident from all stations.

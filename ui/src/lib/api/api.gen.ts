@@ -6188,7 +6188,7 @@ export interface Shortage {
    */
   way: string;
   /**
-   * low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up
+   * low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up; down: the line does not work
    */
   what: string;
 }
