@@ -36,10 +36,12 @@
     </thead>
     <tbody>
       {#each deliveries.people as p (p.person)}
+        {@const number = call && isSilent(p) ? county.person(p.person)?.phone : undefined}
         <tr class:missing={reachOf(p) === 'missed' || unconfirmed.includes(p)}>
           <th scope="row">
             {county.nameOf(p.person)}
             {#if p.distance !== undefined && isGood(county.positions.get(p.person), clock.now)}<span class="quiet figures">{distanceWords(p.distance)}</span>{/if}
+            {#if number}<p class="bell figures">{number}</p>{/if}
           </th>
           <td>
             {stateWords(p)}
