@@ -217,6 +217,7 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   await select(dispatch, /有人病了伤了/);
   const his = (await deliveries(dispatch)).getByRole('row', { name: /高原/ });
   await his.getByText(/^\s*已发送/).waitFor();
+  await his.getByText('13800000003').waitFor();
 
   const going = (await until(() => messages[0])).actions[0];
   assert.equal((await fetch(going.url, { method: 'POST', body: going.body })).status, 204);

@@ -53,9 +53,9 @@ type step struct {
 	queued notifiers.Message // that summons
 	ending bool              // the end is in the queue
 
-	lineFailedAt time.Time // see lineFailed
-	pickedUpIn   int       // the latest wave in which he picked up
-	endsMissed   int       // calls about the end that he has not heard out
+	redialAt   time.Time // see lineFailed
+	pickedUpIn int       // the latest wave in which he picked up
+	endsMissed int       // calls about the end that he has not heard out
 }
 
 // ladderLocked returns a recipient's ladder, a new one if he has none.

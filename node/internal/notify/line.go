@@ -19,7 +19,8 @@ const (
 	// redialAfter is how long the line leaves a call to the modem before it tries again.
 	redialAfter = 15 * time.Second
 	// endCalls is how often the line calls with the end until it is heard out: he may have no other way to learn of it.
-	endCalls = 3
+	endCalls      = 3
+	endAgainAfter = 90 * time.Second
 )
 
 // Dialler is a sipline.Line. Sockets cannot run in virtual time.
@@ -81,7 +82,7 @@ func (n *Notifier) lineCallsForLocked(i *alerts.Incident) bool {
 
 // lineFailed reports whether a ladder's call by the line has just failed. l may be nil.
 func (l *ladder) lineFailed() bool {
-	return l != nil && l.Steps[api.ByCall] != nil && time.Since(l.Steps[api.ByCall].lineFailedAt) < redialAfter
+	return l != nil && l.Steps[api.ByCall] != nil && time.Now().Before(l.Steps[api.ByCall].redialAt)
 }
 
 // dialledFor reports whether the line has called for a summons. l may be nil.
@@ -144,11 +145,11 @@ func (n *Notifier) callByLine(ctx context.Context, r *ringing) error {
 	case n.line.ctx.Err() != nil:
 		return errGaveWay // it is made after the restart
 	case err != nil:
-		st.lineFailedAt = time.Now()
+		st.redialAt = time.Now().Add(redialAfter)
 		n.reportCallLocked(k, r.Wave, api.BellFailed)
 		return errGaveWay
 	case endMissed && st.endsMissed+1 < endCalls:
-		st.endsMissed, st.lineFailedAt = st.endsMissed+1, time.Now()
+		st.endsMissed, st.redialAt = st.endsMissed+1, time.Now().Add(endAgainAfter)
 		return errEndMissed
 	case stopped != nil && state == sipline.NoAnswer:
 		n.reportCallLocked(k, r.Wave, api.BellStopped)

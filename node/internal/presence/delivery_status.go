@@ -163,7 +163,9 @@ func (t *Tracker) deliveryStatus(in alerts.IncidentID, at *Whereabouts) api.Deli
 		who, row := one.who, best[one.who]
 		line := api.DeliveryRow{Person: who, Wave: row.Wave, State: row.Rung, At: alerts.Stamp(row.At), Notifier: row.Notifier, Reason: row.Reason, Answer: i.Answers[who].Step}
 		line.Bell = steps[who]
-		if row.Rung == alerts.DeliverySent {
+		if row.Reason == api.BellFailed { // also a call that broke off after the pick-up
+			line.State = alerts.DeliveryUnreachable
+		} else if row.Rung == alerts.DeliverySent {
 			line.Reason = "" // how a call went is among the steps
 		}
 		if p, ok := t.people.Person(who); ok {

@@ -226,7 +226,7 @@ func TestOnlyDigitsAreDialled(t *testing.T) {
 func TestACallKeepsItsLineUntilTheGatewayHasFreedIt(t *testing.T) {
 	t.Parallel()
 	g := gateway(t, pickUp(), getBye, pause(50), `<nop><action><log message="freed"/></action></nop>`, okay)
-	expectCall(t, start(t, Config{Gateway: g.Addr}), Speech{Say: words(frameTime)}, HeardOut)
+	expectCall(t, start(t, Config{Gateway: g.Addr}, func(w *timings) { w.hangUp = time.Minute }), Speech{Say: words(frameTime)}, HeardOut)
 	if !strings.Contains(g.Log(), "freed") {
 		t.Error("the line was free before the gateway's")
 	}

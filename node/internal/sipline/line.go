@@ -39,6 +39,7 @@ type timings struct {
 	pause    time.Duration // for a key, after each saying
 	talk     time.Duration // the longest call, from the pick-up
 	room     time.Duration // for a channel of a full trunk
+	hangUp   time.Duration // for the gateway to confirm the end of a call
 	probe    time.Duration // between OPTIONS requests
 	register time.Duration // between registrations; short, as a restart loses them unnoticed
 	rest     time.Duration // after the gateway refused the login or several numbers
@@ -47,7 +48,7 @@ type timings struct {
 func defaultTimings() timings {
 	return timings{
 		reply: 5 * time.Second, ring: 35 * time.Second, pause: 4 * time.Second, talk: 3 * time.Minute,
-		room: 2 * time.Minute, probe: 3 * time.Second, register: 9 * time.Second, rest: time.Minute,
+		room: 2 * time.Minute, hangUp: time.Second, probe: 3 * time.Second, register: 9 * time.Second, rest: time.Minute,
 	}
 }
 

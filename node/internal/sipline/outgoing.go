@@ -13,7 +13,7 @@ import (
 )
 
 // outgoing is a call that the line makes. Its dialog runs apart from the attempt, so that a lost CANCEL or BYE keeps a line busy
-// only for releaseTime.
+// only briefly.
 type outgoing struct {
 	*call
 	left      context.Context    // ends when the attempt returns
@@ -35,7 +35,7 @@ func (l *Line) attempt(ctx context.Context, number string, s Speech) (state Stat
 	left, leave := context.WithCancel(context.Background())
 	defer func() {
 		leave()
-		sleep(c.ctx, releaseTime) // until the dialog has ended: the next INVITE must not overtake the BYE
+		sleep(c.ctx, l.wait.hangUp) // until the dialog has ended: the next INVITE must not overtake the BYE
 	}()
 	o := &outgoing{call: c, left: left, responses: make(chan *sip.Response, 16)}
 	go o.run(number)

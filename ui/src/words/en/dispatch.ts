@@ -93,7 +93,7 @@ export const dispatch = {
   'dispatch.trouble.leaderless': '{cell} has no majority in reach: alarms sound, decisions stay provisional',
   'dispatch.trouble.short.at': '{station} ({ways})',
   'dispatch.trouble.short.and': ', ',
-  'dispatch.trouble.short.down': '{where}: not working. Pages, pushes and texts are not affected; telephone those who are not reached',
+  'dispatch.trouble.short.down': '{where}: not working. Pages and pushes still work; telephone those who are not reached',
   'dispatch.trouble.short.used_up': "{where}: today's budget is used up until midnight. Pages and pushes still work; telephone those who are not reached",
   'dispatch.trouble.short.low': "{where}: today's budget is running low. Cancel false alarms soon; the technicians can raise the budget",
   'dispatch.trouble.short.phones': "{where}: today's share for residents' phones is used up. Their alarms are sent once you confirm them",

@@ -94,7 +94,7 @@ export const dispatch = {
   'dispatch.trouble.leaderless': '{cell} 够不到多数站点：报警照常响，决定暂记为“待入记录”',
   'dispatch.trouble.short.at': '{station}（{ways}）',
   'dispatch.trouble.short.and': '、',
-  'dispatch.trouble.short.down': '{where}现在不能用：页面、推送和短信照常，没送达的人请打电话通知',
+  'dispatch.trouble.short.down': '{where}现在不能用：页面和推送照常，没送达的人请打电话通知',
   'dispatch.trouble.short.used_up': '{where}今日额度已用完，零点恢复：页面和推送照常，没送达的人请打电话通知',
   'dispatch.trouble.short.low': '{where}今日额度快用完了：请尽快取消误报；要加额度请找技术人员',
   'dispatch.trouble.short.phones': '{where}留给群众手机报警的今日份额已用完：核实属实后才会照常通知',
