@@ -102,6 +102,6 @@ func (l *Library) LacksForCalls() error {
 		return alerts.Mistakef("本站还没有取到这些录音：%s。一直取不到，请在管理页面的“喇叭和电话”里选“电话线路”重录",
 			"this station has not fetched these recordings yet: %s; if that lasts, record them again in /admin under Recordings, Telephone line", names)
 	}
-	return alerts.Mistakef("还缺这些录音：%s。请在管理页面的“喇叭和电话”里选“电话线路”录音",
+	return alerts.Mistakef("还缺录音：%s。请在管理页面的“喇叭和电话”里选“电话线路”录音",
 		"it lacks these recordings: %s; record them in /admin under Recordings, Telephone line", names)
 }
