@@ -1,6 +1,7 @@
 // Ports for the counties of tests that run side by side. A station binds its ports long after they were chosen, and again
 // after it was killed, so that a port that is free may still be another test's. A test therefore claims a whole block, by
 // listening on the block's last port. freePorts in cmd/hive claims the same blocks in the same way.
+import { createSocket } from 'node:dgram';
 import { createServer } from 'node:net';
 
 /** A station's kiosk and mesh ports lie so far above its HTTP port. */
@@ -26,10 +27,18 @@ const listen = (port) =>
 
 const close = (server) => new Promise((resolve) => server.close(resolve));
 
+/** Gossip and SIP use UDP. */
+const isFreeForUDP = (port) =>
+  new Promise((resolve) => {
+    const socket = createSocket('udp4');
+    socket.once('error', () => socket.close(() => resolve(false)));
+    socket.bind(port, '127.0.0.1', () => socket.close(() => resolve(true)));
+  });
+
 async function isFree(port) {
   const server = await listen(port);
   if (server) await close(server);
-  return Boolean(server);
+  return Boolean(server) && isFreeForUDP(port);
 }
 
 /** Claims a block for n stations until this process ends, and resolves to its first port. */
