@@ -13,6 +13,7 @@ import { closeSheet, more } from './phone.js';
 import { answer, more as otherThings, skipAll, type } from './receipt.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
+import { hear, speak } from './voice.js';
 
 const handset = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const strangers = [];
@@ -78,17 +79,9 @@ async function cuttable(page) {
   };
 }
 
-async function speak(page) {
-  const form = box(page);
-  await form.getByRole('button', { name: '说一段话' }).click();
-  await form.getByRole('button', { name: /说完了.*1 秒/ }).click();
-  await form.getByRole('button', { name: '播放录音' }).waitFor();
-  await press(form, '发送');
-}
-
-async function hear(where) {
-  await where.getByRole('button', { name: '播放录音' }).click();
-  await where.getByRole('button', { name: '暂停录音' }).waitFor();
+async function sendVoice(page) {
+  await speak(box(page));
+  await press(box(page), '发送');
 }
 
 test('the kiosk asks where and when after the alert, and the desk corrects it', { timeout: 300_000 }, async () => {
@@ -161,14 +154,14 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   assert.equal((await tones(wang))[0], leaderBefore, 'his own words or a confirmation sounded');
   await box(lin).getByPlaceholder('带队和民警看得到').fill('桥下有一只鞋');
   await channel(lin).getByText('只有带队、民警和调度台看得到').waitFor();
-  await speak(lin);
+  await sendVoice(lin);
   await hear(message(wang, /林晓.*桥下有一只鞋/s));
   assert.deepEqual(await tones(wang), [leaderBefore + 1, 'answered']);
   await until(async () => (await lin.getByRole('button', { name: '播放录音' }).count()) > 0);
   assert.equal(await lin.getByRole('button', { name: '播放录音' }).count(), 1, 'her own recording shows twice');
   assert.deepEqual((await call('vol-gao', `/v1/incidents/${id}`)).team.channel.map((m) => m.words), ['志愿者请往河边找']);
 
-  await speak(wang);
+  await sendVoice(wang);
   await hear(message(lin, '对大家').nth(1));
   await channel(lin).getByRole('button', { name: '收到' }).waitFor();
   await Promise.all([shot(lin, 'volunteer'), shot(wang, 'leader')]);

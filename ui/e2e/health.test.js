@@ -7,6 +7,7 @@ import { agree, beFirst, password, phone } from './enrol.js';
 import { startGateway } from './gateway.js';
 import { OwnCounty } from './own.js';
 import { shot } from './shots.js';
+import { recordPhrase } from './voice.js';
 
 const failures = [];
 
@@ -67,9 +68,7 @@ async function setUpLine(page) {
   for (const name of ['警情', '按键提示', '不用去了']) {
     const row = page.getByRole('listitem').filter({ has: page.getByText(name, { exact: true }) });
     await row.getByText('没录').click();
-    await click('说一段话');
-    await page.getByRole('button', { name: /说完了 [2-7] 秒/ }).click();
-    await click('用这段录音');
+    await recordPhrase(page);
     await row.getByText('已录').waitFor();
   }
   await click('站点');

@@ -6,6 +6,7 @@ import { bar, choose } from './front.js';
 import { addNote, answer as tell, isSent, more, receipt, skipAll } from './receipt.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
+import { holdTimers } from './timers.js';
 import { until } from './until.js';
 
 inSmallCounty((seats) => {
@@ -50,9 +51,11 @@ inSmallCounty((seats) => {
 
   test('a tap says to hold; "ill" wakes the first-aider, and the police alarm stands, linked to it', async () => {
     const [desk, wang] = [await seats.desk(), await seats.phone('officer-wang', { at: xinzhuang })];
+    const release = await holdTimers(kiosk, 6_000); // the hint's
     await red().click();
     await kiosk.getByText('太短了，请按住别松手').waitFor();
     await shot(kiosk, 'red-tapped');
+    await release();
     assert.deepEqual(await ringing(), []);
 
     await press();

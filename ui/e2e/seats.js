@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, describe } from 'node:test';
 import { newPage, open } from './chromium.js';
 import { OwnCounty } from './own.js';
+import { until } from './until.js';
 
 export const wide = { viewport: { width: 1280, height: 720 } };
 export const narrow = { viewport: { width: 390, height: 844 }, hasTouch: true };
@@ -15,10 +16,14 @@ export async function onDuty(page) {
   await page.getByText('已连接').first().waitFor();
   const begin = page.getByRole('button', { name: '开始值守' });
   if (!(await begin.isVisible())) return;
-  await begin.click({ timeout: 2000 }).then(
-    () => page.getByRole('button', { name: '听到了' }).click(),
-    () => undefined, // the browser has allowed sound meanwhile
-  );
+  const heard = page.getByRole('button', { name: '听到了' });
+  const touched = await until(async () => {
+    const late = await begin.click({ timeout: 2000 }).catch((e) => e);
+    if (!late || (await heard.isVisible())) return 'yes';
+    // An alarm covers the button, or the browser has allowed sound meanwhile. Otherwise the machine was busy.
+    return late.message.includes('intercepts pointer events') || !(await begin.isVisible()) ? 'no' : undefined;
+  });
+  if (touched === 'yes') await heard.click();
 }
 
 class Seats {

@@ -12,6 +12,7 @@ import { OwnCounty } from './own.js';
 import { closeSheet, more } from './phone.js';
 import { onDuty as onWatch } from './seats.js';
 import { shot } from './shots.js';
+import { holdTimers, undoFor } from './timers.js';
 import { touches } from './touches.js';
 import { until } from './until.js';
 
@@ -157,8 +158,10 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await more(song, '记进展');
   await song.getByLabel(/做了什么/).fill('秋收后退回一垄');
   await press(song, '记下');
+  const release = await holdTimers(song, undoFor);
   await press(song, '说和了');
   await button(song, /^撤回/).click();
+  await release();
   await button(song, '说和了').waitFor();
   await press(worker, '说和了');
   await song.getByText('已经办好了').waitFor();

@@ -5,6 +5,7 @@ import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { shot } from './shots.js';
+import { recordPhrase } from './voice.js';
 
 let county;
 let browser;
@@ -29,9 +30,7 @@ test('a phrase is recorded, heard, replaced and removed', { timeout: 300_000 }, 
   await button('喇叭和电话').click();
 
   await fire.getByText('没录').click();
-  await button('说一段话').click();
-  await page.getByRole('button', { name: /说完了 [2-7] 秒/ }).click();
-  await button('用这段录音').click();
+  await recordPhrase(page);
   await fire.getByText('已录').waitFor();
   await present.getByText(/^[1-7] 秒$/).waitFor();
   await page.getByRole('group', { name: /^试听整段广播/ }).getByText(/^\d+ 秒$/).waitFor();
@@ -54,9 +53,7 @@ test('a phrase is recorded, heard, replaced and removed', { timeout: 300_000 }, 
   await page.getByRole('radio', { name: '电话线路' }).check();
   await keys.getByText('没录').click();
   await page.getByRole('heading', { name: '能去请按 1，去不了请按 2。' }).waitFor();
-  await button('说一段话').click();
-  await page.getByRole('button', { name: /说完了 [2-7] 秒/ }).click();
-  await button('用这段录音').click();
+  await recordPhrase(page);
   await present.getByText(/^[1-7] 秒$/).waitFor();
   await button('下一句没录的').click();
   await page.getByRole('heading', { name: /^这一起不用去了/ }).waitFor();

@@ -10,6 +10,7 @@ import { press as pressAtDesk, select } from './desk.js';
 import { box, messagesOf, openMessages } from './messages.js';
 import { closeSheet, more, tab, takeSector } from './phone.js';
 import { shot } from './shots.js';
+import { holdTimers, undoFor } from './timers.js';
 import { until } from './until.js';
 
 const tree = { lon: 116.502, lat: 39.3205, words: '村东头大槐树' };
@@ -227,9 +228,11 @@ const hasArrived = async (person) => (await call('disp-li', `/v1/incidents/${inc
 
 test('a report can be undone, and a sector given back', async () => {
   const first = await sectorOf('vol-lin');
+  const release = await holdTimers(lin, undoFor);
   await press(lin, '找完了，没有');
   await listed(/找完 1 片/);
   await lin.getByRole('button', { name: /^撤回/ }).click();
+  await release();
   await listed(/找完 0 片/);
   assert.equal((await sectorOf('vol-lin')).id, first.id);
 

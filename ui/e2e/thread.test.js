@@ -10,6 +10,7 @@ import { beginReport } from './firstpage.js';
 import { box as composer, listedOnce, messagesOf, openMessages } from './messages.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
+import { hear, speak } from './voice.js';
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
 let county;
@@ -33,19 +34,6 @@ const at = async (station, path, size) => {
   return page;
 };
 const thread = (page) => messagesOf(page).getByRole('log');
-
-/** Records a voice message of a second, and waits until it can be heard. */
-async function speak(form) {
-  await form.getByRole('button', { name: '说一段话' }).click();
-  await form.getByRole('button', { name: /说完了.*1 秒/ }).click();
-  await form.getByRole('button', { name: '播放录音' }).waitFor();
-}
-
-/** Plays the first voice message and waits until it sounds. */
-async function hear(where) {
-  await where.getByRole('button', { name: '播放录音' }).first().click();
-  await where.getByRole('button', { name: '暂停录音' }).first().waitFor();
-}
 
 test('a report, the village and the desk talk about one lamp', { timeout: 300_000 }, async () => {
   const lin = await at('xinzhuang', '/patrol?person=vol-lin', phone);

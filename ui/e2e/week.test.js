@@ -6,6 +6,7 @@ import { detail, press as decide } from './desk.js';
 import { beginReport, matter } from './firstpage.js';
 import { choose } from './front.js';
 import { shot } from './shots.js';
+import { holdTimers, undoFor } from './timers.js';
 import { touches } from './touches.js';
 import { post, Township } from './township.js';
 
@@ -42,9 +43,11 @@ test('Monday: she settles a quarrel on her round, and hands up one that came to 
     await beginReport(wu, '记一件事', '吵架');
     await press(wu, '没有');
     await look(wu, 'own-quarrel');
+    const release = await holdTimers(wu, undoFor);
     await press(wu, '已经说和了');
     await button(wu, /^撤回/).waitFor();
     await look(wu, 'own-quarrel-held');
+    await release();
     await wu.getByText('记下了，已办结').waitFor();
   });
   await press(wu, '关闭');
@@ -111,6 +114,7 @@ test('Wednesday: a lamp in the second grid is asked of its own worker, and the r
   await ma.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
   await press(ma, '办好了');
   await ma.getByRole('dialog').getByRole('textbox').fill('换了线');
+  await holdTimers(ma, undoFor);
   await press(ma, /^已修复/);
   await button(ma, /^撤回/).first().waitFor();
   await ma.reload(); // while the phone still holds the outcome
