@@ -216,7 +216,11 @@ func (r *Rules) goesOn(i *Incident, c charge, roles []Role) bool {
 		return false
 	}
 	had, assigned := c.since.By.Roles, slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == c.Person })
-	if len(i.Waves) == 0 && !assigned && PublicSide(roles) && r.Confidential(i) {
+	volunteered := !assigned && PublicSide(roles)
+	if volunteered && r.Sealed(i) && !r.wakes(i, roles) {
+		return false // he is told that the alarm is over, even where the desk could still send him
+	}
+	if volunteered && len(i.Waves) == 0 && r.Confidential(i) {
 		return false // he took it as a small matter, and is not told that somebody is hurt: the desk decides who goes
 	}
 	if c.since.Event.Kind == KindAssigned {

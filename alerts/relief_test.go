@@ -260,3 +260,16 @@ func TestAVillagesPersonIsRelievedOfWhatTheVillageMayNoLongerKnow(t *testing.T) 
 		t.Errorf("reliefs: %v", due)
 	}
 }
+
+// His telephone tells him not to go. The desk must not count on him, nor be asked to tell him the place.
+func TestAVolunteerIsRelievedOfAnAlarmThatNewRulesSeal(t *testing.T) {
+	s := newStory(t)
+	s.raise("abduction")
+	s.tell(Accepted, "village", "grid", &Responded{Step: KindAccepted})
+	s.tell(Accepted, "post", "officer", &Responded{Step: KindAccepted})
+	s.relieves(staffWith(nil))
+	c := s.rules.Categories["abduction"]
+	c.Sealed, c.Wakes, c.Handles = true, []Role{Officer, Dispatcher}, nil
+	s.rules.Categories["abduction"] = c
+	s.relieves(staffWith(nil), Relieved{Person: "grid"})
+}
