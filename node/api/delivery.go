@@ -90,7 +90,7 @@ const (
 // BellSteps says for each way to ring a telephone what became of it: sent, or why not. An empty one was not tried.
 type BellSteps struct {
 	Push    string `json:"push,omitempty" doc:"sent, quiet_hours or day_off"`
-	SMS     string `json:"sms,omitempty" doc:"sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough or carrier_failed"`
+	SMS     string `json:"sms,omitempty" doc:"sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough, carrier_failed, or unknown: the sending station fell silent"`
 	Call    string `json:"call,omitempty" doc:"as sms, and no_answer; sent: somebody or a mailbox picked up. By a SIP line also ringing, busy, wrong_number, stopped, hung_up, heard_out or key_pressed"`
 	Webhook string `json:"webhook,omitempty" doc:"as sms"`
 }

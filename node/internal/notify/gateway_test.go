@@ -75,19 +75,23 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 	}
 	defer g.locked(func() { c.ended, c.said = true, c.said+heard(last) })
 	s.OnState(sipline.Ringing)
-	for state = sipline.NoAnswer; ; state = sipline.HeardOut {
+	for state = sipline.NoAnswer; ; {
 		select {
 		case act := <-c.acts:
-			if act == 'x' {
+			switch act {
+			case 'x':
 				return state, errors.New("gone")
-			}
-			if act != 'p' {
+			case 'l': // picks up, and is still listening
+				state = sipline.PickedUp
+			case 'p':
+				state = sipline.HeardOut
+			default:
 				last = s.OnKey(act == '1')
 				return sipline.KeyPressed, nil
 			}
-			s.OnState(sipline.HeardOut)
+			s.OnState(state)
 		case <-ctx.Done():
-			if state == sipline.HeardOut {
+			if state != sipline.NoAnswer {
 				last = s.OnStop()
 			}
 			return state, nil

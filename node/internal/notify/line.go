@@ -151,12 +151,12 @@ func (n *Notifier) callByLine(ctx context.Context, r *ringing) error {
 	case endMissed && st.endsMissed+1 < endCalls:
 		st.endsMissed, st.redialAt = st.endsMissed+1, time.Now().Add(endAgainAfter)
 		return errEndMissed
-	case stopped != nil && state == sipline.NoAnswer:
+	case stopped != nil && (state == sipline.NoAnswer || state == sipline.PickedUp):
 		n.reportCallLocked(k, r.Wave, api.BellStopped)
 		return stopped
 	case state == sipline.PickedUp:
 		n.reportCallLocked(k, r.Wave, api.BellHungUp)
-		return stopped
+		return nil
 	default:
 		n.reportCallLocked(k, r.Wave, callSteps[state])
 		return stopped

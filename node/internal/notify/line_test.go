@@ -33,6 +33,7 @@ func TestThirtyTelephonesRingAtOnceUntilTheAlarmEnds(t *testing.T) {
 		p.acts(ids[0], '1')
 		p.acts(ids[1], '2')
 		p.acts(ids[2], 'p')
+		p.acts(ids[4], 'l')
 		p.Record(roomtest.Box, ids[3], in, &alerts.Responded{Step: alerts.KindDeclined})
 		p.change(api.PersonChange{ID: ids[4], Phone: new("")})
 		p.lineCalls(2*time.Second, 30, 26)
@@ -42,6 +43,7 @@ func TestThirtyTelephonesRingAtOnceUntilTheAlarmEnds(t *testing.T) {
 		p.deskSees(in, ids[0], api.BellKeyPressed)
 		p.deskSees(in, ids[2], api.BellHeardOut)
 		p.deskSees(in, ids[3], api.BellStopped)
+		p.deskSees(in, ids[4], api.BellStopped)
 
 		p.desk(in, &alerts.StoodDown{})
 		p.lineCalls(2*time.Second, 31, 1)
@@ -173,6 +175,7 @@ func TestACallGoesOnThroughAMergeAndStopsAtASeal(t *testing.T) {
 		p.acts("vol-gao", '2')
 		p.acts(officer, '2')
 		p.answered(whole, "vol-gao", alerts.KindDeclined)
+		p.deskSees(whole, "vol-gao", api.BellKeyPressed)
 		p.desk(whole, &alerts.StoodDown{})
 
 		in := p.Raise(alerts.Raised{Category: "missing", Grade: alerts.Grade1})

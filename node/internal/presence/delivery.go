@@ -178,20 +178,22 @@ func wentOut(row api.DeliveryUpdate) bool {
 }
 
 // rows returns all rows of an incident from all stations.
-func (r *deliveryTracker) rows(in alerts.IncidentID) []api.DeliveryUpdate {
+func (r *deliveryTracker) rows(in alerts.IncidentID) (out []api.DeliveryUpdate) {
+	r.each(in, func(_ alerts.StationID, row api.DeliveryUpdate) { out = append(out, row) })
+	return out
+}
+
+// each calls f, under the lock, with every row of an incident and the station that reported it.
+func (r *deliveryTracker) each(in alerts.IncidentID, f func(alerts.StationID, api.DeliveryUpdate)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	one := r.incidents[in]
-	if one == nil {
-		return nil
-	}
-	var out []api.DeliveryUpdate
-	for _, of := range one.rows {
-		for _, row := range of {
-			out = append(out, row)
+	if one := r.incidents[in]; one != nil {
+		for station, of := range one.rows {
+			for _, row := range of {
+				f(station, row)
+			}
 		}
 	}
-	return out
 }
 
 // dueToSend returns own rows to send now: changed ones, from time to time those of recent or open alarms in case a

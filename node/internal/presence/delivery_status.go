@@ -147,7 +147,7 @@ func (t *Tracker) deliveryStatus(in alerts.IncidentID, at *Whereabouts) api.Deli
 		return api.DeliveryStatus{}
 	}
 	best := map[alerts.PersonID]api.DeliveryUpdate{}
-	rows := t.Deliveries(in)
+	rows := t.rowsForDesk(i, at.alive)
 	for _, row := range rows {
 		if had, ok := best[row.Person]; !notTried(row) && (!ok || further(row, had)) {
 			best[row.Person] = row
@@ -205,35 +205,6 @@ func (w *Whereabouts) byDistance(people map[alerts.PersonID]api.DeliveryUpdate, 
 // earlier time.
 func further(a, b api.DeliveryUpdate) bool {
 	return cmp.Or(cmp.Compare(a.Wave, b.Wave), cmp.Compare(a.Rung.Rank(), b.Rung.Rank()), b.At.Compare(a.At)) > 0
-}
-
-// notTried reports whether a row only says why a telephone was not rung. That is shown among the person's bell steps.
-func notTried(row api.DeliveryUpdate) bool {
-	return row.Notifier != "" && row.Rung == alerts.DeliveryUnreachable && row.Reason != api.BellFailed
-}
-
-// bellSteps returns what became of each way to ring each person. One station's success outweighs another's reason.
-func bellSteps(rows []api.DeliveryUpdate) map[alerts.PersonID]api.BellSteps {
-	rows = slices.DeleteFunc(slices.Clone(rows), func(r api.DeliveryUpdate) bool { return r.Notifier == "" })
-	slices.SortFunc(rows, func(a, b api.DeliveryUpdate) int {
-		return cmp.Or(cmp.Compare(a.Wave, b.Wave), cmp.Compare(a.Rung.Rank(), b.Rung.Rank()), a.At.Compare(b.At), cmp.Compare(a.Reason, b.Reason))
-	})
-	out := map[alerts.PersonID]api.BellSteps{}
-	for _, row := range rows {
-		steps, state := out[row.Person], cmp.Or(row.Reason, string(row.Rung))
-		switch row.Notifier {
-		case api.ByPush:
-			steps.Push = state
-		case api.BySMS:
-			steps.SMS = state
-		case api.ByCall:
-			steps.Call = state
-		case api.ByWebhook:
-			steps.Webhook = state
-		}
-		out[row.Person] = steps
-	}
-	return out
 }
 
 // addUnreached adds those among some people whom a wave called unreachedAfter ago and whom no station reported as reached.

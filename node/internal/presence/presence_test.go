@@ -74,6 +74,32 @@ func TestTheDeskLearnsWhoWasReachedAlthoughTheMessageWasLost(t *testing.T) {
 	})
 }
 
+func TestNoTelephoneRingsOnAtAStationThatHasFallenSilent(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		village, post := atTheFire(t, roomtest.Box), atTheFire(t, roomtest.Post)
+		village.to = post
+		for way, step := range map[string]string{api.ByCall: api.BellRinging, api.BySMS: api.BellWaiting} {
+			village.ReportDelivery(village.fire, []api.DeliveryUpdate{{Person: "vol-gao", Wave: 1, Rung: alerts.DeliveryUnreachable, At: time.Now(), Notifier: way, Reason: step}})
+		}
+		village.run(unreachedAfter)
+		deskSees := func(alive bool, want api.BellSteps) {
+			t.Helper()
+			for k := range post.Stations {
+				post.Stations[k].Alive = alive || post.Stations[k].Station != roomtest.Box
+			}
+			post.run(time.Second)
+			rows := post.DeliveryStatus(post.fire).People
+			if !slices.ContainsFunc(rows, func(r api.DeliveryRow) bool { return r.Person == "vol-gao" && r.Bell == want }) {
+				t.Errorf("the desk has %+v, want %+v", rows, want)
+			}
+		}
+		deskSees(false, api.BellSteps{Call: outcomeUnknown, SMS: outcomeUnknown})
+		deskSees(true, api.BellSteps{Call: api.BellRinging, SMS: api.BellWaiting})
+		time.Sleep(longestRing) // it has restarted, and forgotten the call
+		deskSees(true, api.BellSteps{Call: outcomeUnknown, SMS: api.BellWaiting})
+	})
+}
+
 func TestAStationWithANearlyFullDiskSharesLater(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		village, post := atTheFire(t, roomtest.Box), atTheFire(t, roomtest.Post)

@@ -2783,7 +2783,7 @@ export interface BellSteps {
    */
   push?: string;
   /**
-   * sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough or carrier_failed
+   * sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough, carrier_failed, or unknown: the sending station fell silent
    */
   sms?: string;
   /**
