@@ -207,9 +207,12 @@ test("a text's link opens its alarm on her phone, and nothing in another browser
 
 test('the desk counts a push as reached only once it is answered, and is told whom to ring with the place', async () => {
   const office = await county.as();
-  const { person } = await office.post('/v1/people', { name: '高原', phone: '13800000003', home: 'zhangyong', grants: [{ role: 'volunteer' }] });
-  await until(async () => (await office.get('/v1/people')).people.some((p) => p.id === person));
-  const messages = await subscribe((await office.post(`/v1/people/${person}/bell/addresses`, {})).addresses[0].link);
+  const withApp = async (name, phone) => {
+    const { person } = await office.post('/v1/people', { name, phone, home: 'zhangyong', grants: [{ role: 'volunteer' }] });
+    await until(async () => (await office.get('/v1/people')).people.some((p) => p.id === person));
+    return { person, messages: await subscribe((await office.post(`/v1/people/${person}/bell/addresses`, {})).addresses[0].link) };
+  };
+  const [{ messages }, leaver] = [await withApp('高原', '13800000003'), await withApp('田禾', '13800000004')];
   dispatch = await at(desk);
   await county.enter(dispatch, 'hancun-post', '/dispatch', 'disp-zhao');
   await onDuty(dispatch);
@@ -223,7 +226,17 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   assert.equal((await fetch(going.url, { method: 'POST', body: going.body })).status, 204);
   assert.match((await until(() => messages[1])).message, /^已记下您前往/);
   await his.getByText(/^\s*答应去/).waitFor();
+
+  // One name of somebody who had left had the whole wave refused.
+  await dispatch.getByRole('button', { name: '点名呼叫田禾' }).waitFor();
+  await office.post(`/v1/people/${leaver.person}/end`, {});
+  await dispatch.getByRole('row', { name: /田禾.*已停用/ }).waitFor();
+  await shot(dispatch, 'leaver');
   await dispatch.keyboard.press('Escape');
+  const again = dispatch.waitForRequest((r) => r.postData()?.includes('"kind":"wave"'));
+  await press(dispatch, '再叫一遍');
+  assert.equal((await again).postDataJSON().to.includes(leaver.person), false);
+
   await dispatch.getByRole('button', { name: /高原.*推送答应去/ }).click();
   await dispatch.getByRole('link', { name: '拨打 13800000003' }).waitFor();
   await look(dispatch, 'desk');

@@ -55,6 +55,12 @@ export class People {
     return isRegistered(id) ? this.#entries.get(id)?.member : undefined;
   }
 
+  /** False until the station has answered. */
+  hasLeft(id: string): boolean {
+    const entry = isRegistered(id) && this.#entries.get(id);
+    return entry ? !entry.member : false;
+  }
+
   /** A person's name, distinct from namesakes; null if the station tells of no such person, undefined until it has answered. */
   name(id: string, homes: readonly StationInfo[]): string | null | undefined {
     const entry = isRegistered(id) ? this.#entries.get(id) : null;

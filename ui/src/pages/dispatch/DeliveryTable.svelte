@@ -5,7 +5,7 @@
   import { isGood } from '../../lib/geo/fix';
   import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { bellWords, besideWords, callCounts, hasCall, isSilent, reachOf, stateWords } from './rung';
+  import { bellWords, besideWords, callCounts, hasCall, isSilent, mayBeNamed, reachOf, stateWords } from './rung';
 
   // The delivery status for each person. The station deletes it when the incident is archived.
   const { desk, incident: i, call }: { desk: Desk; incident: Shown; /** while people can be called */ call: ((person: string) => void) | undefined } = $props();
@@ -46,7 +46,9 @@
           <td>
             {stateWords(p)}
             <span class="quiet">{besideWords(p).join(' · ')}</span>
-            {#if call && isSilent(p)}
+            {#if county.people.hasLeft(p.person)}
+              <span class="quiet">{say('delivery.left')}</span>
+            {:else if call && isSilent(p) && mayBeNamed(county, i, p.person)}
               <button type="button" onclick={() => call(p.person)} aria-label={say('delivery.call.who', { who: county.nameOf(p.person) })}>{say('delivery.call')}</button>
             {/if}
             {#if hasCall(p)}

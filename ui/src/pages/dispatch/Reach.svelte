@@ -13,7 +13,7 @@
   import { say } from '../../words/words.svelte';
   import DeliveryTable from './DeliveryTable.svelte';
   import { may } from './buttons';
-  import { bellWords, besideWords, callsByName, isSilent, reachOf } from './rung';
+  import { bellWords, besideWords, callsByName, isSilent, mayBeNamed, reachOf } from './rung';
 
   // The people of an incident: who comes, how each was called, and who has not answered.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -24,6 +24,8 @@
   const called = $derived(desk.county.deliveryStatuses.get(i.id)?.people ?? []);
   /** A desk hears every alarm, and is not asked to come. */
   const silent = $derived(called.filter((p) => isSilent(p) && !has(desk.county.person(p.person), dispatchRoles)));
+  const sent = $derived((i.assigned ?? []).filter((a) => !i.answers?.some((b) => b.person === a.person)));
+  const toCallAgain = $derived([...new Set([...sent, ...silent].map((p) => p.person))].filter((id) => mayBeNamed(desk.county, i, id)));
   const ringing = $derived(i.alarm.open && !isClosed(i));
   const summary = $derived.by(() => {
     const unconfirmed = called.filter((p) => reachOf(p) !== 'missed' && p.state !== 'released').length;
@@ -43,8 +45,7 @@
 
   function callAgain(): void {
     calledAt = clock.now;
-    const sent = (i.assigned ?? []).filter((a) => !i.answers?.some((b) => b.person === a.person));
-    call([...new Set([...sent, ...silent].map((p) => p.person))]);
+    call(toCallAgain);
   }
 </script>
 
@@ -65,7 +66,7 @@
 {#if i.waves.length}
   <div class="foot">
     <button type="button" class="plain summary" onclick={() => (listing = true)}>{summary} ›</button>
-    {#if ringing && silent.length && may(i, 'wave')}
+    {#if ringing && toCallAgain.length && may(i, 'wave')}
       {@const rests = clock.now < calledAt + restFor}
       <button type="button" class="plain" disabled={rests} onclick={callAgain}>{say(rests ? 'desk.reach.called' : 'desk.reach.again')}</button>
     {/if}

@@ -49,11 +49,11 @@ export const askingWords = (desk: Pick<Desk, 'feed'>): string => say(desk.feed.s
 export const isReady = (p: Candidate): boolean => !p.why;
 
 /**
- * Whether the desk proposes the person by itself. For what an answer leaves to the police post, it proposes police only; once
- * enough people are coming, only those whom the run card lacks.
+ * Whether the desk proposes the person by itself. For a sealed alarm, and for what an answer leaves to the police post, it proposes
+ * police only; once enough people are coming, only those whom the run card lacks.
  */
 export function isProposed(p: Candidate, i: Shown): boolean {
-  if (i.for_post?.length) return p.roles.some(isPolice);
+  if (i.for_post?.length || (i.sealed && i.alarm.open)) return p.roles.some(isPolice);
   const onlyRunCard = i.unfilled?.length && i.coming >= i.wanted && !unsupported(i);
   return !onlyRunCard || Boolean(p.fills);
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Candidate, DeliveryStatus, Shown } from '../../lib/api/api';
-import { candidateWords, isReady } from './candidates.svelte';
-import { bellWords, besideWords, callCounts, callsByName, isSilent, reachOf, stateWords } from './rung';
+import type { County } from '../../lib/county/county.svelte';
+import { candidateWords, isProposed, isReady } from './candidates.svelte';
+import { bellWords, besideWords, callCounts, callsByName, isSilent, mayBeNamed, reachOf, stateWords } from './rung';
 
 const row = (more: Partial<DeliveryStatus>): DeliveryStatus => ({ person: 'xu', wave: 1, state: 'sent', at: '', ...more });
 const line = (p: DeliveryStatus): string[] => [stateWords(p), ...besideWords(p), ...bellWords(p)];
@@ -57,4 +58,11 @@ it('somebody whose telephone can be rung may be sent, and is marked', () => {
   expect([isReady(p), candidateWords(p, [])]).toEqual([true, '志愿者 · 可响铃']);
   expect(candidateWords({ ...p, why: 'busy' }, [])).not.toContain('可响铃');
   expect(candidateWords({ ...p, why: 'unreachable', resting: true, text: true }, [])).not.toContain('可发短信');
+});
+
+it('neither names nor proposes a volunteer once an alarm is sealed', () => {
+  const county = { person: (role: string) => ({ roles: [role] }), category: () => ({ wakes: ['officer'] }) } as unknown as County;
+  const [sealed, roles] = [{ sealed: true, alarm: { open: true } } as Shown, ['volunteer', 'officer']];
+  expect(roles.filter((role) => mayBeNamed(county, sealed, role))).toEqual(['officer']);
+  expect(roles.filter((role) => isProposed({ roles: [role] } as Candidate, sealed))).toEqual(['officer']);
 });

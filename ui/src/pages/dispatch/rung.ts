@@ -1,5 +1,7 @@
 import type { Action, DeliveryStatus, Shown } from '../../lib/api/api';
 import { lastOf } from '../../lib/browser/last';
+import type { County } from '../../lib/county/county.svelte';
+import { dispatchRoles, has } from '../../lib/session/session.svelte';
 import { isKey, say, sayName } from '../../words/words.svelte';
 
 /** The ways to ring a telephone, in the order in which they are tried. */
@@ -14,6 +16,13 @@ export function reachOf(p: DeliveryStatus): 'reached' | 'sent' | 'missed' {
 
 /** Whether a person was called and has not answered. A kiosk never does. */
 export const isSilent = (p: DeliveryStatus): boolean => !p.answer && !p.person.startsWith('kiosk:');
+
+/** A station refuses a whole wave that names somebody who has left, or whom the category does not call. */
+export function mayBeNamed(county: County, i: Shown, id: string): boolean {
+  const [person, wakes] = [county.person(id), county.category(i.category)?.wakes];
+  if (!person) return county.people.name(id, []) === undefined; // not loaded yet
+  return !wakes || has(person, [...wakes, ...dispatchRoles]);
+}
 
 /** A wave names at most so many people, as alerts.maxTo. */
 const mostNamed = 20;
@@ -46,7 +55,7 @@ export function bellWords(p: DeliveryStatus, of: readonly Way[] = ways): string[
 }
 
 /** How a call that was made or queued can stand, those under way first. */
-const callOutcomes = ['waiting', 'ringing', 'sent', 'key_pressed', 'heard_out', 'hung_up', 'no_answer', 'busy', 'wrong_number', 'carrier_failed', 'stopped'];
+const callOutcomes = ['waiting', 'ringing', 'sent', 'key_pressed', 'heard_out', 'hung_up', 'no_answer', 'busy', 'wrong_number', 'carrier_failed', 'stopped', 'unknown'];
 
 /** Whether a call to a person was made or queued. */
 export const hasCall = (p: DeliveryStatus): boolean => callOutcomes.includes(outcomeOf(p, 'call') ?? '');

@@ -47,6 +47,7 @@ export const enReach: Record<keyof typeof zhReach, string> = {
   'dispatch.anew': 'Call people anew',
   'escalation.skills': 'Needed for {skills}: please go',
   'escalation.repeat': 'nobody answered: called again',
+  'delivery.left': 'has left',
   'delivery.call': 'Call',
   'delivery.call.who': 'Call {who} by name',
   'forecast.asking': 'Asking the stations whom it would reach…',

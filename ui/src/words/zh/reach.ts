@@ -46,6 +46,7 @@ export const zhReach = {
   'dispatch.anew': '重新呼叫',
   'escalation.skills': '需要{skills}，请您前往',
   'escalation.repeat': '无人应答，再次呼叫',
+  'delivery.left': '已停用',
   'delivery.call': '点名',
   'delivery.call.who': '点名呼叫{who}',
   'forecast.asking': '正在询问各站点能通知到多少人…',
