@@ -208,7 +208,7 @@ func TestTelephonesHearTheLineAndAnswerIt(t *testing.T) {
 
 	phones.PickUp(gao)
 	hears(t, phones, "fire xinzhuang keys fire xinzhuang keys")
-	p.deskSees(fire, "vol-gao", api.BellHeardOut, "")
+	p.deskSees(fire, "vol-gao", string(alerts.DeliverySent), "")
 	phones.Press(gao, "1")
 	phones.AwaitEnd(gao)
 	if got := phrasesIn(phones.Heard()); !strings.HasSuffix(got, "noted") {

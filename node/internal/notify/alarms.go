@@ -17,6 +17,9 @@ import (
 const (
 	// notifyWithin is how old a summons may be for a ladder to be climbed.
 	notifyWithin = 15 * time.Minute
+	// namedWithin is how soon after a ring a wave that names people counts from that ring. The run card's follows by a moment,
+	// in which those in the ring would take every line.
+	namedWithin = 3 * time.Second
 	// lookEvery is how often the people near an incident are looked at again if it has not changed: they move.
 	lookEvery = 5 * time.Second
 	// maxPerWave limits how many people of one wave are considered, and so how many go to the webhook.
@@ -105,8 +108,16 @@ func (n *Notifier) noteSummonses(a *alarm, now time.Time) (nearby, assignments b
 		}
 		return a.age(s, now) < notifyWithin
 	}
+	var ringSeen time.Time
 	for _, w := range a.Waves {
-		nearby = young(alerts.Summons{Wave: w.Number}, w.Event, w.At) && urgent(a.Incident) || nearby
+		s := alerts.Summons{Wave: w.Number}
+		nearby = young(s, w.Event, w.At) && urgent(a.Incident) || nearby
+		switch seen := a.seen[a.seenKey(s)]; {
+		case len(w.To) == 0:
+			ringSeen = seen
+		case seen.After(ringSeen) && seen.Sub(ringSeen) < namedWithin:
+			a.seen[a.seenKey(s)] = ringSeen
+		}
 	}
 	for _, s := range a.Support {
 		nearby = young(alerts.Summons{Event: s.Event}, s.Event, s.At) || nearby

@@ -9,21 +9,29 @@ import (
 	"hivemesh/node/internal/bell"
 )
 
+// worthACall reports whether a summons ends in a call. With a line, so does that of an orange alarm which no text can bring.
 func (c *climb) worthACall(s summoned) bool {
-	return s.Support || urgent(c.alarm.Incident) && (c.alarm.Grade == alerts.Grade1 || s.ByName && s.first)
+	if !urgent(c.alarm.Incident) {
+		return s.Support
+	}
+	forRunCard, inPlaceOfText := s.ByName && s.first, c.servesCellOf(c.alarm.Incident) && c.getsNoText(s)
+	return s.Support || c.alarm.Grade == alerts.Grade1 || forRunCard || inPlaceOfText
+}
+
+func (c *climb) getsNoText(s summoned) bool {
+	return !c.others.anyModem || isLandline(c.numberOf(s.who.Person))
 }
 
 // chooseCall takes the line if it works, and else the modem, if the person is this modem's. Otherwise the desk is told why not.
 func (c *climb) chooseCall(s summoned, age time.Duration, whyNot string, byModem, modemDue bool) {
 	id := s.who.Person
-	l, number := c.ladders[ladderKey{c.alarm.ID, id}], c.numberOf(id)
+	l := c.ladders[ladderKey{c.alarm.ID, id}]
 	leftToOthers := !c.Lists(id) && (c.others.otherLine || c.others.listed[id])
 	switch {
 	case leftToOthers:
 	case c.others.hasLine && !l.lineFailed():
 		// The line does not wait for each text: a modem needs minutes for twenty.
-		due := age >= textAfter+callAfter || !c.others.anyModem || isLandline(number)
-		c.call(s, byLine, whyNot, due)
+		c.call(s, byLine, whyNot, age >= textAfter+callAfter || c.getsNoText(s))
 	case byModem:
 		c.call(s, api.ByCall, whyNot, modemDue)
 	case c.others.anyModem, !c.servesCellOf(c.alarm.Incident):

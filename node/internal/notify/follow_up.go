@@ -85,6 +85,19 @@ func (n *Notifier) wentOn(from *alerts.Incident, who alerts.PersonID) bool {
 	})
 }
 
+// hasTwin reports whether a ladder's person has yet to answer another alarm of the same kind in the same village. He would take
+// the end for that one's.
+func (n *Notifier) hasTwin(l *ladder) bool {
+	for id, a := range n.alarms {
+		other := n.ladders[ladderKey{id, l.Person}]
+		stands := other != nil && other.OverAt.IsZero() && a.Answers[l.Person].Event.IsZero()
+		if stands && other.Title == l.Title {
+			return true
+		}
+	}
+	return false
+}
+
 func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *alerts.Point) bell.Ending {
 	if !isPlace(l.Person) {
 		who := n.bell.Listener(l.Person)
@@ -102,7 +115,9 @@ func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) 
 	for name, st := range l.Steps {
 		w, waits := n.way(name), false
 		if name == api.ByCall && st.OwesEnd && n.line != nil {
-			ready := !l.lineFailed() && !n.wentOn(i, l.Person) && n.lineSays(n.wordsFor(i, l, ending))
+			words := n.wordsFor(i, l, ending)
+			misleads := n.wentOn(i, l.Person) || words.Category != "" && n.hasTwin(l)
+			ready := !l.lineFailed() && !misleads && n.lineSays(words)
 			if ready || w == nil {
 				w, waits = n.line.way, !ready
 			}

@@ -89,7 +89,7 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 				last = s.OnKey(act == '1')
 				return sipline.KeyPressed, nil
 			}
-			s.OnState(state)
+			s.OnState(sipline.PickedUp)
 		case <-ctx.Done():
 			if state != sipline.NoAnswer {
 				last = s.OnStop()

@@ -3,6 +3,7 @@ package notify
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -41,7 +42,7 @@ func TestThirtyTelephonesRingAtOnceUntilTheAlarmEnds(t *testing.T) {
 		p.answered(in, ids[1], alerts.KindDeclined)
 		p.answered(in, ids[2], "")
 		p.deskSees(in, ids[0], api.BellKeyPressed)
-		p.deskSees(in, ids[2], api.BellHeardOut)
+		p.deskSees(in, ids[2], string(alerts.DeliverySent)) // he may still press a key
 		p.deskSees(in, ids[3], api.BellStopped)
 		p.deskSees(in, ids[4], api.BellStopped)
 
@@ -49,11 +50,43 @@ func TestThirtyTelephonesRingAtOnceUntilTheAlarmEnds(t *testing.T) {
 		p.lineCalls(2*time.Second, 31, 1)
 		p.wasSaid(ids[0], fireCall+"noted.", fireEnd)
 		p.wasSaid(ids[2], fireCall+"end.")
+		p.deskSees(in, ids[2], api.BellHeardOut)
 		p.acts(ids[0], 'p')
 		p.lineCalls(3*time.Minute, 31, 0)
 		if _, calls := p.count(ids[:4]); calls > 0 {
 			t.Errorf("the modem made %d calls too", calls)
 		}
+	})
+}
+
+func TestTheLineCallsForAnOrangeAlarmWhereNoTextCanGo(t *testing.T) {
+	for modem, want := range map[string]int{"": 2, "modem": 1} {
+		withALine(t, 30, modem, func(p *post, _ *gateway) {
+			ids := p.police(2)
+			p.change(api.PersonChange{ID: ids[0], Phone: new("03166620110")})
+			in := p.Raise(alerts.Raised{Category: "domestic_violence"})
+			p.wait(2 * time.Second)
+			if i, _ := p.View.Shown(in); !slices.ContainsFunc(p.presence.Candidates(i), func(c alerts.Candidate) bool { return c.Person == ids[1] && c.Bell }) {
+				t.Error("the desk is not offered an officer whose telephone can be rung")
+			}
+			p.lineCalls(time.Minute, want, 0)
+			p.wasSaid(ids[0], "@ keys.")
+			p.desk(in, &alerts.StoodDown{})
+			p.desk(p.Raise(alerts.Raised{Category: "dispute"}), &alerts.Assigned{Person: ids[0]})
+			p.lineCalls(time.Minute, want, 0)
+		})
+	}
+}
+
+func TestAnOfficerCalledFromAfarGetsOneOfTheFirstLines(t *testing.T) {
+	withALine(t, 5, "", func(p *post, _ *gateway) {
+		p.volunteers(10)
+		p.changeAt(roomtest.Post, api.PersonChange{ID: "officer-sun", Phone: new("13900000110")})
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(2 * time.Second)
+		p.Record(roomtest.Post, "", in, &alerts.WaveCalled{Number: 2, Ring: 1000, To: []alerts.PersonID{"officer-sun"}})
+		p.lineCalls(dialled, 5, 5)
+		p.wasSaid("officer-sun", fireCall)
 	})
 }
 
@@ -222,6 +255,22 @@ func TestSomebodyWhoHasLeftForAnotherAlarmIsNotCalledOff(t *testing.T) {
 		p.acts("vol-gao", '1')
 		p.desk(first, &alerts.StoodDown{})
 		p.lineCalls(time.Minute, 2, 0)
+	})
+}
+
+func TestTheEndWaitsWhileItCouldBeTakenForThatOfANewAlarm(t *testing.T) {
+	withALine(t, 30, "", func(p *post, _ *gateway) {
+		first := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(dialled)
+		p.acts("vol-gao", '1')
+		p.desk(first, &alerts.StoodDown{})
+		p.wait(time.Minute) // he misses the first call about the end
+		second := p.report("inf-he", "fire")
+		p.wait(2 * endAgainAfter)
+		p.wasSaid("vol-gao", fireCall+"noted.", fireEnd, fireCall)
+		p.Record(roomtest.Box, "vol-gao", second, &alerts.Responded{Step: alerts.KindDeclined})
+		p.wait(2 * time.Second)
+		p.wasSaid("vol-gao", fireCall+"noted.", fireEnd, fireCall, fireEnd)
 	})
 }
 

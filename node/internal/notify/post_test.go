@@ -119,7 +119,12 @@ func (*post) AwaitRecord(context.Context, func() bool) bool { return false }
 // change changes people of 辛屯村.
 func (p *post) change(all ...api.PersonChange) {
 	p.t.Helper()
-	if _, err := p.People.Change(p.t.Context(), p, p.Subject("admin-yu"), "", roomtest.Box, all); err != nil {
+	p.changeAt(roomtest.Box, all...)
+}
+
+func (p *post) changeAt(home alerts.StationID, all ...api.PersonChange) {
+	p.t.Helper()
+	if _, err := p.People.Change(p.t.Context(), p, p.Subject("admin-yu"), "", home, all); err != nil {
 		p.t.Fatal(err)
 	}
 	p.People.UsePeople()

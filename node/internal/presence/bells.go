@@ -197,11 +197,11 @@ func (t *Tracker) bellsNow(alive map[alerts.StationID]bool) countyBells {
 	return c
 }
 
-// of reports whether some station can text a person, and whether he has any bell. A line alone is one only for a red alarm.
-func (c *countyBells) of(home alerts.StationID, id alerts.PersonID, red bool) (text, bell bool) {
+// of reports whether some station can text a person, and whether he has any bell. A line alone is one only for an urgent alarm.
+func (c *countyBells) of(home alerts.StationID, id alerts.PersonID, urgent bool) (text, bell bool) {
 	t, own := c.t, c.all[home]
 	text = (c.postTexts || own.texts) && t.people.Number(id) != "" || c.all[t.self.Station].texts && t.notifier.Lists(id)
-	bell = text || red && c.postCalls && t.people.Number(id) != ""
+	bell = text || urgent && c.postCalls && t.people.Number(id) != ""
 	if !bell && len(c.atPosts)+len(own.listening) > 0 {
 		mark := markOf(id)
 		bell = own.listening[mark] || slices.ContainsFunc(c.atPosts, func(marks map[uint32]bool) bool { return marks[mark] })

@@ -211,7 +211,7 @@ func (c *CandidatePool) reached(i *alerts.Incident) map[alerts.PersonID]bool {
 
 func (c *CandidatePool) candidate(i *alerts.Incident, home alerts.StationID, who alerts.Listener, reached map[alerts.PersonID]bool) alerts.Candidate {
 	id := who.Person
-	text, bell := c.bells.of(home, id, i.AlarmOpen() && i.Grade == alerts.Grade1)
+	text, bell := c.bells.of(home, id, i.AlarmOpen() && i.Grade <= alerts.Grade2)
 	rests, held := bell && c.resting(id) != "", c.alarmsOf[id]
 	if len(i.Waves) > 0 && i.KeepsBusy(id) {
 		held--

@@ -17,7 +17,7 @@ import (
 func TestHowACallEnds(t *testing.T) {
 	t.Parallel()
 	cancelled := respond(180, empty) + `<recv request="CANCEL"/>` + okay
-	heard := []State{PickedUp, HeardOut}
+	pickedUp := []State{PickedUp}
 	for name, c := range map[string]struct {
 		steps  string
 		want   State
@@ -27,10 +27,10 @@ func TestHowACallEnds(t *testing.T) {
 		"wrong number":           {respond(404, empty) + getAck, WrongNumber, nil},
 		"no answer":              {cancelled + respond(487, empty) + getAck, NoAnswer, []State{Ringing}},
 		"200 crosses CANCEL":     {cancelled + pickUp() + getBye + okay, NoAnswer, []State{Ringing}},
-		"early hang-up":          {pickUp() + request("BYE", 1, empty) + get(200), PickedUp, heard[:1]},
-		"the gateway's BYE lost": {pickUp() + getBye + strings.Replace(okay, "200 OK", "481 Gone", 1), HeardOut, heard},
-		"key, then hang-up":      {pickUp() + request("INFO", 1, keyOne) + get(200) + request("BYE", 2, empty) + get(200), KeyPressed, heard[:1]},
-		"transfer refused":       {pickUp() + request("REFER", 1, "Refer-To: <sip:1@[elsewhere]>\n"+empty) + get(405) + request("BYE", 2, empty) + get(200), PickedUp, heard[:1]},
+		"early hang-up":          {pickUp() + request("BYE", 1, empty) + get(200), PickedUp, pickedUp},
+		"the gateway's BYE lost": {pickUp() + getBye + strings.Replace(okay, "200 OK", "481 Gone", 1), HeardOut, pickedUp},
+		"key, then hang-up":      {pickUp() + request("INFO", 1, keyOne) + get(200) + request("BYE", 2, empty) + get(200), KeyPressed, pickedUp},
+		"transfer refused":       {pickUp() + request("REFER", 1, "Refer-To: <sip:1@[elsewhere]>\n"+empty) + get(405) + request("BYE", 2, empty) + get(200), PickedUp, pickedUp},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

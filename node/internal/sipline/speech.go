@@ -14,7 +14,7 @@ type Speech struct {
 	Say []int16
 	// OnKey is told of the first key 1 (going) or 2. last is said before hanging up.
 	OnKey func(going bool) (last []int16)
-	// OnState is told of Ringing, PickedUp and HeardOut as they happen.
+	// OnState is told of Ringing and PickedUp as they happen.
 	OnState func(State)
 	// OnStop is called if the context ends while somebody listens. last is said before hanging up.
 	OnStop func() (last []int16)
@@ -44,10 +44,7 @@ func (c *call) talk(ctx context.Context, s Speech) State {
 		if !c.play(talking, s.Say, interrupted) {
 			break
 		}
-		if state == PickedUp {
-			state = HeardOut
-			s.report(state)
-		}
+		state = HeardOut
 		c.play(talking, silence(c.line.wait.pause), interrupted)
 	}
 	var last []int16
