@@ -216,7 +216,8 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   dispatch = await at(desk);
   await county.enter(dispatch, 'hancun-post', '/dispatch', 'disp-zhao');
   await onDuty(dispatch);
-  await (await county.as('disp-li')).post('/v1/alerts', { category: 'emergency', place: { lon: 116.4907, lat: 39.3157 } });
+  const colleague = await county.as('disp-li');
+  const { incident } = await colleague.post('/v1/alerts', { category: 'emergency', place: { lon: 116.4907, lat: 39.3157 } });
   await select(dispatch, /有人病了伤了/);
   const his = (await deliveries(dispatch)).getByRole('row', { name: /高原/ });
   await his.getByText(/^\s*已发送/).waitFor();
@@ -241,6 +242,12 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   await dispatch.getByRole('link', { name: '拨打 13800000003' }).waitFor();
   await look(dispatch, 'desk');
   await dispatch.getByRole('button', { name: /^签收/ }).click(); // until then it would stand above everything
+
+  await colleague.post(`/v1/incidents/${incident}/events`, { kind: 'stood_down', reason: '已送医' });
+  await dispatch.getByRole('button', { name: /未确认解除 ›$/ }).click();
+  await his.getByText('13800000003').waitFor(); // he may still be on his way
+  await shot(dispatch, 'unconfirmed');
+  await dispatch.keyboard.press('Escape');
 });
 
 test('a call for support in a small matter rings at the desk, and comes first in its queue', async () => {

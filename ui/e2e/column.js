@@ -33,7 +33,7 @@ export async function particulars(page) {
 
 /** Opens the list of everybody who was called, and returns the dialog. */
 export async function deliveries(page) {
-  await (await tab(page, '人')).getByRole('button', { name: /(没应答|没叫通|未确认解除|逐人送达) ›$/ }).click();
+  await (await tab(page, '人')).getByRole('button', { name: /(正在呼叫|没应答|没叫通|未确认解除|逐人送达) ›$/ }).click();
   return page.getByRole('dialog', { name: '逐人送达' });
 }
 

@@ -5,7 +5,7 @@
   import { isGood } from '../../lib/geo/fix';
   import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { bellWords, besideWords, callCounts, hasCall, isSilent, mayBeNamed, reachOf, stateWords } from './rung';
+  import { bellWords, besideWords, callCounts, hasCall, isSilent, isUnconfirmed, mayBeNamed, reachOf, stateWords } from './rung';
 
   // The delivery status for each person. The station deletes it when the incident is archived.
   const { desk, incident: i, call }: { desk: Desk; incident: Shown; /** while people can be called */ call: ((person: string) => void) | undefined } = $props();
@@ -15,7 +15,7 @@
   const over = $derived(i.alarm !== undefined && !i.alarm.open);
   const called = $derived(deliveries?.people.filter((p) => reachOf(p) !== 'missed') ?? []);
   const unreached = $derived(deliveries?.people.filter((p) => reachOf(p) === 'missed') ?? []);
-  const unconfirmed = $derived(over ? called.filter((p) => p.state !== 'released') : []);
+  const unconfirmed = $derived(over ? called.filter(isUnconfirmed) : []);
   const counts = $derived(callCounts(deliveries?.people ?? []));
 </script>
 
@@ -36,7 +36,8 @@
     </thead>
     <tbody>
       {#each deliveries.people as p (p.person)}
-        {@const number = call && isSilent(p) ? county.person(p.person)?.phone : undefined}
+        {@const toRing = over ? p.answer && unconfirmed.includes(p) : call && isSilent(p)}
+        {@const number = toRing ? county.person(p.person)?.phone : undefined}
         <tr class:missing={reachOf(p) === 'missed' || unconfirmed.includes(p)}>
           <th scope="row">
             {county.nameOf(p.person)}

@@ -13,7 +13,7 @@
   import { say } from '../../words/words.svelte';
   import DeliveryTable from './DeliveryTable.svelte';
   import { may } from './buttons';
-  import { bellWords, besideWords, callsByName, isSilent, mayBeNamed, reachOf } from './rung';
+  import { bellWords, besideWords, callsByName, isSilent, isUnconfirmed, mayBeNamed, silentCounts } from './rung';
 
   // The people of an incident: who comes, how each was called, and who has not answered.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -28,10 +28,9 @@
   const toCallAgain = $derived([...new Set([...sent, ...silent].map((p) => p.person))].filter((id) => mayBeNamed(desk.county, i, id)));
   const ringing = $derived(i.alarm.open && !isClosed(i));
   const summary = $derived.by(() => {
-    const unconfirmed = called.filter((p) => reachOf(p) !== 'missed' && p.state !== 'released').length;
+    const unconfirmed = called.filter(isUnconfirmed).length;
     if (!ringing) return unconfirmed ? say('delivery.unconfirmed', { n: unconfirmed }) : say('delivery.title');
-    const missed = silent.filter((p) => reachOf(p) === 'missed').length;
-    const counts = [silent.length > missed && say('desk.reach.silent', { n: silent.length - missed }), missed && say('desk.reach.missed', { n: missed })].filter(Boolean).join(say('desk.comma'));
+    const counts = silentCounts(silent).join(say('desk.comma'));
     if (!counts) return say('delivery.title');
     return i.coming ? say('desk.reach.others', { counts }) : counts;
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Candidate, DeliveryStatus, Shown } from '../../lib/api/api';
 import type { County } from '../../lib/county/county.svelte';
 import { candidateWords, isProposed, isReady } from './candidates.svelte';
-import { bellWords, besideWords, callCounts, callsByName, isSilent, mayBeNamed, reachOf, stateWords } from './rung';
+import { bellWords, besideWords, callCounts, callsByName, isSilent, isUnconfirmed, mayBeNamed, reachOf, silentCounts, stateWords } from './rung';
 
 const row = (more: Partial<DeliveryStatus>): DeliveryStatus => ({ person: 'xu', wave: 1, state: 'sent', at: '', ...more });
 const line = (p: DeliveryStatus): string[] => [stateWords(p), ...besideWords(p), ...bellWords(p)];
@@ -46,6 +46,15 @@ describe('a row of the delivery table', () => {
   it('counts the calls by outcome, without those never made or ended by an answer', () => {
     const rows = ['busy', 'ringing', 'not_nearest', 'heard_out', 'ringing'].map((call) => row({ bell: { call } }));
     expect(callCounts([...rows, row({}), row({ answer: 'declined', bell: { call: 'ringing' } })])).toEqual(['正在响铃 2 人', '听完了，没按键 1 人', '占线或拒接 1 人']);
+  });
+
+  it('does not count a ringing telephone as not reached', () => {
+    const rows = ['ringing', 'waiting', 'busy'].map((call) => row({ state: 'unreachable', bell: { call } }));
+    expect(silentCounts([...rows, row({ bell: { call: 'heard_out' } })])).toEqual(['2 人正在呼叫', '1 人没应答', '1 人没叫通']);
+  });
+
+  it('waits for nobody who has declined to confirm the end', () => {
+    expect([row({ answer: 'accepted' }), row({ answer: 'declined' }), row({ state: 'released' }), row({ state: 'unreachable' })].map(isUnconfirmed)).toEqual([true, false, false, false]);
   });
 
   it('names the notifier of a station that sends no steps', () => {

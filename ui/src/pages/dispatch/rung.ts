@@ -17,6 +17,21 @@ export function reachOf(p: DeliveryStatus): 'reached' | 'sent' | 'missed' {
 /** Whether a person was called and has not answered. A kiosk never does. */
 export const isSilent = (p: DeliveryStatus): boolean => !p.answer && !p.person.startsWith('kiosk:');
 
+/** Whether a person's telephone is ringing, or about to. */
+const isBeingCalled = (p: DeliveryStatus): boolean => ['waiting', 'ringing'].includes(outcomeOf(p, 'call') ?? '');
+
+/** Whether a person may not know that the alarm is over. Somebody who has declined need not. */
+export const isUnconfirmed = (p: DeliveryStatus): boolean => reachOf(p) !== 'missed' && p.state !== 'released' && p.answer !== 'declined';
+
+/** Counts those who have not answered: being called, silent, and not reached. */
+export function silentCounts(people: DeliveryStatus[]): string[] {
+  const kindOf = (p: DeliveryStatus): string => (isBeingCalled(p) ? 'calling' : reachOf(p) === 'missed' ? 'missed' : 'silent');
+  return (['calling', 'silent', 'missed'] as const).flatMap((kind) => {
+    const n = people.filter((p) => kindOf(p) === kind).length;
+    return n ? [say(`desk.reach.${kind}`, { n })] : [];
+  });
+}
+
 /** A station refuses a whole wave that names somebody who has left, or whom the category does not call. */
 export function mayBeNamed(county: County, i: Shown, id: string): boolean {
   const [person, wakes] = [county.person(id), county.category(i.category)?.wakes];

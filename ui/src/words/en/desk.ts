@@ -68,6 +68,7 @@ export const desk = {
   'desk.particulars.card': 'The public reads',
   'desk.reach.nobody': 'Nobody has accepted yet',
   'desk.reach.nobody.came': 'Nobody went',
+  'desk.reach.calling': '{n} being called',
   'desk.reach.silent': '{n} silent',
   'desk.reach.missed': '{n} not reached',
   'desk.reach.others': 'Others: {counts}',
@@ -107,7 +108,7 @@ export const desk = {
   'desk.seen.sent': 'Those sent to handle it, police and dispatch see this, and a department once it is referred',
   'desk.responder.there': 'there',
   'desk.responder.sent': 'sent, no answer yet',
-  'desk.responder.blind': '{n} accepted without a page and may know only the village: ring them with the place',
+  'desk.responder.blind': '{n} accepted without a page and may not know the exact place: ring them with it',
   'desk.responder.way': 'accepted: {how}',
   'desk.responder.call': 'Call {number}',
 

@@ -68,6 +68,7 @@ export const desk = {
   'desk.particulars.card': '群众看到的',
   'desk.reach.nobody': '还没有人答应去',
   'desk.reach.nobody.came': '没有人去过',
+  'desk.reach.calling': '{n} 人正在呼叫',
   'desk.reach.silent': '{n} 人没应答',
   'desk.reach.missed': '{n} 人没叫通',
   'desk.reach.others': '另有 {counts}',
@@ -107,7 +108,7 @@ export const desk = {
   'desk.seen.sent': '派去办的人、民警和调度能看到；转交部门后，部门也能看到',
   'desk.responder.there': '到场',
   'desk.responder.sent': '已派，等答复',
-  'desk.responder.blind': '{n} 人没用页面答复，可能只知道村名，请告知地点',
+  'desk.responder.blind': '{n} 人没用页面答复，可能不知道具体地点，请告知',
   'desk.responder.way': '{how}答应去',
   'desk.responder.call': '拨打 {number}',
 
