@@ -122,7 +122,10 @@ func (c *call) close() {
 	c.line.working.Done()
 }
 
-func (c *call) hungUp() bool { return c.dialog.Context().Err() != nil }
+func (c *call) hungUp() bool { return ended(c.dialog) }
+
+// ended reports whether a dialog is over. Its state cannot tell: an ACK that is handled after the BYE sets it back.
+func ended(d *sipgo.Dialog) bool { return d.Context().Err() != nil }
 
 // audible reports whether both ends have agreed on a codec for sound. diago is content with one for keys.
 func (c *call) audible() bool {

@@ -60,6 +60,8 @@ func (l *Line) answer(d *diago.DialogServerSession) (status int, reason string) 
 		c.talk(context.Background(), speech)
 	}
 	leave()
-	_ = d.Bye(l.grace)
+	if !c.hungUp() {
+		_ = d.Bye(l.grace)
+	}
 	return 0, ""
 }

@@ -95,7 +95,9 @@ func (o *outgoing) run(number string) {
 	_ = d.Close()
 	if d.ID != "" {
 		defer func() { _ = o.agent.DialogCacheClient().DialogDelete(o.ctx, d.ID) }() // diago keeps it if the BYE is lost
-		_ = d.Hangup(o.line.grace)
+		if !ended(&d.Dialog) {
+			_ = d.Hangup(o.line.grace)
+		}
 	}
 }
 

@@ -19,7 +19,7 @@ func SIPp(t testing.TB, scenario string, args ...string) *Program {
 	t.Helper()
 	p := find(t, "sipp")
 	p.run(append([]string{
-		"-sf", p.write("scenario.xml", scenario), "-nostdin", "-trace_logs", "-log_file", "log", "-bind_local",
+		"-sf", p.write("scenario.xml", scenario), "-nostdin", "-trace_logs", "-log_file", "log", "-trace_err", "-error_file", "errors", "-bind_local",
 		"-i", host, "-p", strconv.Itoa(p.port), "-ci", host, "-cp", strconv.Itoa(p.port + 2), "-mi", host, "-mp", strconv.Itoa(p.port + 4),
 	}, args...)...)
 	return p

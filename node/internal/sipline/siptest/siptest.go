@@ -74,7 +74,7 @@ func (p *Program) run(args ...string) {
 	p.t.Cleanup(func() {
 		p.Stop()
 		if p.t.Failed() {
-			p.t.Logf("%s:\n%s", filepath.Base(p.path), p.read("output"))
+			p.t.Logf("%s:\n%s", filepath.Base(p.path), p.read("output")+p.read("errors"))
 		}
 	})
 	p.Start()
