@@ -20,6 +20,7 @@ import { enGallery } from './en/gallery';
 import { enTeam } from './en/team';
 import { enChannel } from './en/channel';
 import { enCovered } from './en/covered';
+import { enWarning } from './en/warning';
 import { enNearby } from './en/nearby';
 import { enCheckIn } from './en/checkin';
 import { enLastSeen } from './en/lastseen';
@@ -89,6 +90,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enChannel,
   ...enCovered,
   ...enNearby,
+  ...enWarning,
   ...enCheckIn,
   ...enLastSeen,
   ...enBox,

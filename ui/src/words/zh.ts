@@ -19,6 +19,7 @@ import { zhGallery } from './zh/gallery';
 import { zhTeam } from './zh/team';
 import { zhChannel } from './zh/channel';
 import { zhCovered } from './zh/covered';
+import { zhWarning } from './zh/warning';
 import { zhNearby } from './zh/nearby';
 import { zhCheckIn } from './zh/checkin';
 import { zhLastSeen } from './zh/lastseen';
@@ -75,6 +76,7 @@ export const zh = {
   ...zhChannel,
   ...zhCovered,
   ...zhNearby,
+  ...zhWarning,
   ...zhCheckIn,
   ...zhLastSeen,
   ...zhBox,

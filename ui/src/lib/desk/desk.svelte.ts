@@ -69,6 +69,8 @@ export class Desk {
   readonly renewal = new Renewal();
   readonly newDevices = new NewDevices();
   notices = $state<Notice[]>([]);
+  /** Counts the frames which say that a warning was sent, changed or ended. */
+  warningFrames = $state(0);
   /** One device id for each person and kind of page: five roles in one browser are five devices. */
   readonly #device: string;
   /** Why loading the tables failed; empty if they are loaded. */
@@ -298,6 +300,9 @@ export class Desk {
         break;
       case 'new_device':
         this.newDevices.add(frame);
+        break;
+      case 'warnings':
+        this.warningFrames++;
         break;
       case 'kept':
         this.outbox.kept(frame.event, frame);

@@ -1,0 +1,90 @@
+import { untrack } from 'svelte';
+import type { WarningList, WarningView } from '../api/api';
+import { Problem } from '../api/client';
+import { wait } from '../time/backoff';
+import { clock, timeLeft } from '../time/clock.svelte';
+import { poll } from '../time/poll';
+import type { Desk } from './desk.svelte';
+
+/** How often a page that follows answers and numbers asks again, in ms. They send no frame. */
+export const warningsEvery = 5_000;
+
+const isPast = (w: WarningView): boolean => w.state === 'open' && (timeLeft(w.terms.until * 1000, clock.now) ?? 1) <= 0;
+
+/**
+ * Warnings keeps the warnings (预警) that a person may see up to date. It keeps them when the link is lost, and is empty at an older
+ * station. Create it while a component initialises.
+ */
+export class Warnings {
+  #loaded = $state.raw<WarningList>({ warnings: [] });
+  /** Whether a station has answered since the page was opened. */
+  known = $state(false);
+  #asked = 0;
+  #failures = 0;
+  #retry: ReturnType<typeof setTimeout> | undefined;
+
+  /** A string, so that the list does not change with every tick of the clock. */
+  readonly #past = $derived(this.#loaded.warnings.filter(isPast).map((w) => w.id).join());
+  /** Open ones first, the gravest first. A warning expires on time also while no station answers. */
+  readonly list: WarningView[] = $derived.by(() => {
+    const all = this.#loaded.warnings.map((w) => (this.#past.includes(w.id) ? { ...w, state: 'expired' as const, may_change: false } : w));
+    return [...all.filter((w) => w.state === 'open'), ...all.filter((w) => w.state !== 'open')];
+  });
+
+  /** stored: what to show until a station answers. */
+  constructor(
+    private readonly desk: () => Desk,
+    stored: WarningView[] = [],
+  ) {
+    this.#loaded = { warnings: stored };
+    const up = $derived(desk().feed.state === 'up');
+    const follows = $derived(up && this.list.some((w) => w.state === 'open' && (w.mine ?? w.tally)));
+    $effect(() => {
+      void desk().warningFrames;
+      if (up) untrack(() => void this.load());
+      return () => {
+        this.#asked++;
+        clearTimeout(this.#retry);
+      };
+    });
+    $effect(() => {
+      if (follows) return poll(() => this.load(), warningsEvery, warningsEvery);
+    });
+  }
+
+  get maySend(): boolean {
+    return this.#loaded.may_send ?? false;
+  }
+
+  /** The stations whose release is too old for warnings. */
+  get older(): string[] {
+    return this.#loaded.older ?? [];
+  }
+
+  /** Never fails: it tries again by itself, also in a hidden tab, where a warning must still ring. */
+  async load(): Promise<void> {
+    const turn = ++this.#asked;
+    clearTimeout(this.#retry);
+    const list = await this.#read();
+    if (turn !== this.#asked) return;
+    if (list) [this.#loaded, this.known, this.#failures] = [list, true, 0];
+    else if (this.desk().feed.state === 'up') this.#retry = setTimeout(() => void this.load(), wait(++this.#failures, Math.random()));
+  }
+
+  /** Shows what a station has answered to a change. A reading that began before it must not undo it, so it reads anew. */
+  take(view: WarningView): void {
+    const { warnings } = this.#loaded;
+    const listed = warnings.some((w) => w.id === view.id);
+    this.#loaded = { ...this.#loaded, warnings: listed ? warnings.map((w) => (w.id === view.id ? view : w)) : [view, ...warnings] };
+    void this.load();
+  }
+
+  async #read(): Promise<WarningList | undefined> {
+    try {
+      const list = await this.desk().client.get<WarningList>('/v1/warnings');
+      return { ...list, warnings: list.warnings ?? [] };
+    } catch (e) {
+      return e instanceof Problem && [403, 404].includes(e.status) ? { warnings: [] } : undefined;
+    }
+  }
+}

@@ -1,0 +1,20 @@
+// Warnings (预警): their names, and what phones and kiosks say of them.
+export const zhWarning = {
+  'warning.title': '{hazard}{level}预警',
+  'warning.kind': '{hazard}预警',
+  'warning.hazard.flood': '洪水',
+  'warning.hazard.flash_flood': '山洪',
+  'warning.hazard.rainstorm': '暴雨',
+  'warning.hazard.landslide': '地质灾害',
+  'warning.hazard.typhoon': '台风',
+  'warning.hazard.gale': '大风',
+  'warning.hazard.snow': '暴雪',
+  'warning.hazard.cold': '寒潮',
+  'warning.hazard.heat': '高温',
+  'warning.hazard.forest_fire': '森林火险',
+  'warning.hazard.other': '灾害',
+  'warning.level.blue': '蓝色',
+  'warning.level.yellow': '黄色',
+  'warning.level.orange': '橙色',
+  'warning.level.red': '红色',
+};
