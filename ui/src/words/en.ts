@@ -31,6 +31,7 @@ import { enEnding } from './en/ending';
 import { enStreets } from './en/streets';
 import { enBoard } from './en/board';
 import { enLedger } from './en/ledger';
+import { enRoll } from './en/roll';
 import { enChecks } from './en/checks';
 import { enReview } from './en/review';
 import { enOffers } from './en/offers';
@@ -106,6 +107,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enStreets,
   ...enBoard,
   ...enLedger,
+  ...enRoll,
   ...enChecks,
   ...enReview,
   ...enOffers,

@@ -31,6 +31,7 @@ import { zhStreets } from './zh/streets';
 import { zhBoard } from './zh/board';
 import { zhLedger } from './zh/ledger';
 import { zhChecks } from './zh/checks';
+import { zhRoll } from './zh/roll';
 import { zhReview } from './zh/review';
 import { zhOffers } from './zh/offers';
 import { zhBox } from './zh/box';
@@ -105,6 +106,7 @@ export const zh = {
   ...zhBoard,
   ...zhLedger,
   ...zhChecks,
+  ...zhRoll,
   ...zhReview,
   ...zhOffers,
 } as const;

@@ -6,14 +6,14 @@
   import { say } from '../../words/words.svelte';
   import Confirm from './Confirm.svelte';
   import Fetched from './Fetched.svelte';
-  import { nextLacking, pathOf, samplePath, wordsOf } from './script';
+  import { nextLacking, pathOf, samplePath, useOf, wordsOf, type Use } from './script';
 
   // One phrase: listen to it, record it, remove it.
-  const { client, phrase, all, forLine, seconds, changed, choose }: {
+  const { client, phrase, all, use, seconds, changed, choose }: {
     client: Client;
     phrase: Phrase;
     all: Phrase[];
-    forLine: boolean;
+    use: Use;
     seconds: number;
     changed: () => Promise<void>;
     choose: (id?: string) => void;
@@ -26,7 +26,7 @@
   // Derived, so that a reloaded list does not fetch the same sounds again.
   const path = $derived(pathOf(phrase));
   const recording = $derived(phrase.state === 'not_here' || phrase.state === 'waiting' ? undefined : phrase.sha256);
-  const sample = $derived(forLine ? '' : samplePath(all, phrase));
+  const sample = $derived(use === 'loudspeaker' ? samplePath(all, phrase) : '');
   const next = $derived(nextLacking(all, phrase));
 
   async function change(send: () => Promise<unknown>): Promise<void> {
@@ -45,7 +45,7 @@
 <div class="card">
   {#if phrase.state !== 'unused'}<p class="quiet">{say('speaker.say', { n: seconds })}</p>{/if}
   <h2>{wordsOf(phrase)}</h2>
-  {#if phrase.word}<p>{say(`speaker.use.${phrase.word}`)}</p>{/if}
+  {#if phrase.word}<p>{useOf(phrase)}</p>{/if}
   <p role="status">{say(`speaker.state.${phrase.state}`)}</p>
   {#if recording}
     {#key recording}
@@ -70,7 +70,7 @@
 {#if removing}
   <Confirm title={say('speaker.remove')} agree={() => change(() => client.drop(path))} close={() => (removing = false)}>
     <p>{say('speaker.remove.means')}</p>
-    {#if phrase.word}<p>{say(`speaker.use.${phrase.word}`)}</p>{/if}
+    {#if phrase.word}<p>{useOf(phrase)}</p>{/if}
   </Confirm>
 {/if}
 

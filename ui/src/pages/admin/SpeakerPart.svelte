@@ -6,7 +6,7 @@
   import { say } from '../../words/words.svelte';
   import PhraseSheet from './PhraseSheet.svelte';
   import Rows from './Rows.svelte';
-  import { groupOf, groups, lacks, matching, scriptOf, titleOf } from './script';
+  import { groupOf, groups, lacks, matching, scriptOf, titleOf, uses } from './script';
 
   // Lists the phrases that loudspeakers or calls say, and which of them are still to be recorded.
   const { client }: { client: Client } = $props();
@@ -18,9 +18,9 @@
   let trouble = $state('');
   let search = $state('');
   let onlyLacking = $state(false);
-  let forLine = $state(location.hash.endsWith('/line'));
+  let use = $state(uses.find((u) => location.hash.endsWith(`/${u}`)) ?? 'loudspeaker');
   let chosenID = $state<string>();
-  const all = $derived(list ? scriptOf(list, forLine) : []);
+  const all = $derived(list ? scriptOf(list, use) : []);
   const shown = $derived(matching(all, search, onlyLacking));
   const chosen = $derived(all.find((p) => p.id === chosenID));
 
@@ -46,10 +46,9 @@
 <main class="columns" aria-busy={!list} class:open={chosen}>
   <section class="list" aria-label={say('speaker.list')}>
     <div class="uses" role="radiogroup" aria-label={say('speaker.for')}>
-      <label><input type="radio" name="use" value={false} bind:group={forLine} /> {say('speaker.for.loudspeaker')}</label>
-      <label><input type="radio" name="use" value={true} bind:group={forLine} /> {say('speaker.for.line')}</label>
+      {#each uses as u (u)}<label><input type="radio" name="use" value={u} bind:group={use} /> {say(`speaker.for.${u}`)}</label>{/each}
     </div>
-    <p class="quiet">{say(forLine ? 'speaker.how.line' : 'speaker.how')}</p>
+    <p class="quiet">{say(use === 'loudspeaker' ? 'speaker.how' : `speaker.how.${use}`)}</p>
     <input type="search" aria-label={say('speaker.search')} placeholder={say('speaker.search')} bind:value={search} />
     <label><input type="checkbox" bind:checked={onlyLacking} /> {say('speaker.lacking', { n: all.filter(lacks).length })}</label>
     {#each groups as group (group)}
@@ -68,7 +67,7 @@
   </section>
   <div class="sheet">
     {#if list && chosen}
-      {#key chosenID}<PhraseSheet {client} phrase={chosen} {all} {forLine} seconds={list.seconds} changed={load} choose={(id) => (chosenID = id)} />{/key}
+      {#key chosenID}<PhraseSheet {client} phrase={chosen} {all} {use} seconds={list.seconds} changed={load} choose={(id) => (chosenID = id)} />{/key}
     {:else}
       <p class="placeholder">{say('speaker.choose')}</p>
     {/if}

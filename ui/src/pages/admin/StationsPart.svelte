@@ -19,6 +19,7 @@
   import StationMap from './StationMap.svelte';
   import TimeDialog from './TimeDialog.svelte';
   import TroubleMatters from './TroubleMatters.svelte';
+  import WarningsHeldUp from './WarningsHeldUp.svelte';
 
   // How every station is, those with trouble first.
   const { client, readOnly = false }: { client: Client; registry: Registry; readOnly?: boolean } = $props();
@@ -133,6 +134,7 @@
   {#if failure}<p class="notice" role="alert">{health ? say('health.stale', { time: hourOf(now, true), why: failure }) : failure}</p>{/if}
   {#if health}
     {#if !health.collects}<p class="notice">{say('health.elsewhere')}</p>{/if}
+    <WarningsHeldUp {client} {nameOf} />
     {#if disputing}
       <p class="notice">
         {confirmed ? say('time.confirmed') : say('time.disputed', { n: disputing })}

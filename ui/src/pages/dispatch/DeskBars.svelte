@@ -10,9 +10,13 @@
   import { say } from '../../words/words.svelte';
   import FoundBar from './FoundBar.svelte';
   import TroubleStrip from './TroubleStrip.svelte';
+  import type { WarningDesk } from './warning/warningdesk.svelte';
+  import WarningLine from './warning/WarningLine.svelte';
 
   // What concerns the whole desk, the gravest first. The bars take their room from the map, so that no row or button moves.
-  const { desk, opened, show, again }: { desk: Desk; opened: string | undefined; show: (id: string) => void; again: (item: Item) => void } = $props();
+  const { desk, board, opened, show, again }: { desk: Desk; board: WarningDesk; opened: string | undefined; show: (id: string) => void; again: (item: Item) => void } = $props();
+
+  const warnings = $derived(board.all.filter((w) => w.state === 'open' && w.id !== board.shown?.id));
 </script>
 
 <div class="bars">
@@ -24,6 +28,7 @@
   <TeamBars {desk} {opened} {show} />
   <NewsBar {desk} {opened} {show} />
   <ChannelBar {desk} {opened} show={(_, id) => show(id)} />
+  {#each warnings as w (w.id)}<WarningLine warning={w} show={() => board.show(w)} />{/each}
   <TroubleStrip county={desk.county} />
 </div>
 

@@ -1,3 +1,9 @@
+<script lang="ts" module>
+  import { later } from '../../parts/later.svelte';
+
+  const Roll = later(() => import('./warning/Roll.svelte'));
+</script>
+
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
@@ -29,6 +35,7 @@
   import Queue from './Queue.svelte';
   import { Selection } from './selection.svelte';
   import { reachOf, whyStuck } from './settling';
+  import { WarningDesk } from './warning/warningdesk.svelte';
 
   const { desk }: { desk: Desk } = $props();
 
@@ -45,7 +52,7 @@
 
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
-  const [selection, poller] = [new Selection(desk, close), new CandidatePoller(desk)];
+  const [selection, poller, board] = [new Selection(desk, close), new CandidatePoller(desk), new WarningDesk(desk)];
   const chosen = $derived(selection.incident);
   // svelte-ignore state_referenced_locally
   const actions = new Actions(desk, () => chosen);
@@ -65,12 +72,14 @@
 
   function call(): void {
     close();
+    board.leave();
     selection.calling = true;
     showSide();
   }
 
   /** Shows an incident. A call form that is open gives way and keeps its draft. */
   function choose(id: string, why?: ReadReason): void {
+    board.leave();
     selection.calling = false;
     selection.select(id, why);
     showSide();
@@ -172,6 +181,8 @@
     // Enter on a focused button activates that button.
     if (e.key === 'Enter' && /^(BUTTON|A|SUMMARY)$/.test(at.tagName) && !at.closest('[data-queue]')) return;
     const id = pressed(e.key);
+    // No key acts on the queue while a roll hides it, or under one of the roll's dialogs.
+    if (board.shown && (id !== 'new' || document.querySelector('[role=dialog]'))) return;
     // During a call, letters that miss the form must not act on the incident behind it.
     if (!id || (selection.calling && id !== 'close' && id !== 'find')) return;
     e.preventDefault();
@@ -184,32 +195,40 @@
 <svelte:window onkeydown={keydown} />
 
 <div class="dispatch">
-  <Header {desk} create={call} {show} {choose} />
-  <main>
-    <Queue bind:this={queue} {desk} chosenID={selection.id} {choose} {reaches} numbered={line !== undefined} bind:order />
-    <div class="middle">
-      <DeskBars {desk} opened={selection.id} show={choose} again={reopenForm} />
-      <div class="map">
-        <CountyMap county={desk.county} incidents={shown} selected={selection.calling ? undefined : selection.id} overlay={map.overlay} names select={choose} />
+  <Header {desk} {board} create={call} {show} {choose} />
+  {#if board.shown}
+    {#key board.shown.id}
+      <Roll {desk} warnings={board.warnings} listed={board.shown}>
+        {#snippet bars()}<DeskBars {desk} {board} opened={undefined} show={choose} again={reopenForm} />{/snippet}
+      </Roll>
+    {/key}
+  {:else}
+    <main>
+      <Queue bind:this={queue} {desk} chosenID={selection.id} {choose} {reaches} numbered={line !== undefined} bind:order />
+      <div class="middle">
+        <DeskBars {desk} {board} opened={selection.id} show={choose} again={reopenForm} />
+        <div class="map">
+          <CountyMap county={desk.county} incidents={shown} selected={selection.calling ? undefined : selection.id} overlay={map.overlay} names select={choose} />
+        </div>
       </div>
-    </div>
-    <div class="side" bind:this={side}>
-      {#if selection.calling}
-        <NewIncident {desk} raised={(item) => selection.follow(item)} close={() => (selection.calling = false)} />
-      {:else}
-        {#if unfinished}<button type="button" class="resume" onclick={call}>{say('dispatch.new.resume')} <kbd>N</kbd></button>{/if}
-        <section class="detail" class:chosen aria-label={say('dispatch.detail')} tabindex="-1" bind:this={detail}>
-          {#if selection.asksWhy}
-            <div class="instead"><ReadReasonForm answer={(why) => selection.id && choose(selection.id, why)} /></div>
-          {:else if chosen}
-            <Detail {desk} incident={chosen} {candidates} stuck={whyStuck(chosen, clock.now, reaches)} {map} {act} {send} {merge} {unmerge} {step} show={choose} />
-          {:else}
-            <p class="instead quiet">{say('dispatch.detail.none')}</p>
-          {/if}
-        </section>
-      {/if}
-    </div>
-  </main>
+      <div class="side" bind:this={side}>
+        {#if selection.calling}
+          <NewIncident {desk} raised={(item) => selection.follow(item)} close={() => (selection.calling = false)} />
+        {:else}
+          {#if unfinished}<button type="button" class="resume" onclick={call}>{say('dispatch.new.resume')} <kbd>N</kbd></button>{/if}
+          <section class="detail" class:chosen aria-label={say('dispatch.detail')} tabindex="-1" bind:this={detail}>
+            {#if selection.asksWhy}
+              <div class="instead"><ReadReasonForm answer={(why) => selection.id && choose(selection.id, why)} /></div>
+            {:else if chosen}
+              <Detail {desk} incident={chosen} {candidates} stuck={whyStuck(chosen, clock.now, reaches)} {map} {act} {send} {merge} {unmerge} {step} show={choose} />
+            {:else}
+              <p class="instead quiet">{say('dispatch.detail.none')}</p>
+            {/if}
+          </section>
+        {/if}
+      </div>
+    </main>
+  {/if}
   {#if line !== undefined}
     <CommandLine {desk} {order} {chosen} begin={line} {run} {merge} send={(people, to) => (send(people, '', to), to.id !== selection.id && choose(to.id))} {choose} close={() => (line = undefined)} />
   {/if}
@@ -218,7 +237,7 @@
 {#if actions.dialog && chosen}
   <IncidentDialogs {desk} incident={chosen} dialog={actions.dialog} {candidates} other={actions.otherID} step={actions.stepID} open={step} {send} {close} />
 {/if}
-{#if dutyDialog}<DutyDialogs {desk} which={dutyDialog} {choose} close={() => (dutyDialog = undefined)} />{/if}
+{#if dutyDialog}<DutyDialogs {desk} {board} which={dutyDialog} {choose} close={() => (dutyDialog = undefined)} />{/if}
 
 <style>
   .dispatch {

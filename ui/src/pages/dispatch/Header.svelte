@@ -13,10 +13,12 @@
   import { countUnits, type DutyDialog } from './board';
   import { keyOf } from './commands';
   import DueButton from './DueButton.svelte';
+  import QueueLine from './QueueLine.svelte';
   import Ringing from './Ringing.svelte';
+  import type { WarningDesk } from './warning/warningdesk.svelte';
 
   // Dialogs do not cover the header, so that alarms stay visible and another person can take over above an open form.
-  const { desk, create, show, choose }: { desk: Desk; create: () => void; show: (w: DutyDialog) => void; choose: (incident: string) => void } = $props();
+  const { desk, board, create, show, choose }: { desk: Desk; board: WarningDesk; create: () => void; show: (w: DutyDialog) => void; choose: (incident: string) => void } = $props();
 
   const now = $derived(desk.county.desks.find((d) => d.post === desk.county.station));
   const me = $derived(desk.session.person);
@@ -44,7 +46,8 @@
   <div class="ringing" bind:offsetHeight={alarms}><Ringing {desk} show={choose} /></div>
   {#if lost}<button type="button" class="lost" onclick={() => show('stations')}>{say('header.stations.lost', { n: lost })}</button>{/if}
   <DueButton {desk} show={choose} />
-  <button type="button" class="plain fact" onclick={() => show('units')}>{say('header.free', { n: countUnits(desk.county.units, 'free') })}</button>
+  {#if board.shown}<QueueLine {desk} {choose} back={() => board.leave()} />
+  {:else}<button type="button" class="plain fact" onclick={() => show('units')}>{say('header.free', { n: countUnits(desk.county.units, 'free') })}</button>{/if}
   <time class="figures" title={clock.known ? undefined : say('time.unknown.means')}>{clock.known ? timeOf(clock.now, clock.now) : say('time.unknown')}</time>
   <button type="button" onclick={create}>{say('dispatch.new')} <kbd>N</kbd></button>
   <Menu label={say('desk.more')}>
@@ -54,6 +57,8 @@
       <button type="button" onclick={() => show('roster')}>{say('roster.title')} <kbd>{keyOf('roster')}</kbd></button>
       <button type="button" onclick={() => show('silence')}>{say('silence.title')}</button>
     {/if}
+    {#if board.warnings.maySend}<button type="button" onclick={() => show('warn')}>{say('roll.send')}</button>{/if}
+    {#if board.all.length}<button type="button" onclick={() => show('warnings')}>{say('roll.earlier')}</button>{/if}
     <button type="button" onclick={() => show('stations')}>{say('dispatch.stations')}</button>
     {#if desk.session.authenticated}
       <!-- The new tab shares this desk's session: the browser copies the tab's storage to it. -->

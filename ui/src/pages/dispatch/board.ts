@@ -10,4 +10,4 @@ export function byPost(units: Unit[]): [string, Unit[]][] {
 export const countUnits = (units: Unit[], ...states: Unit['state'][]): number => units.filter((u) => states.includes(u.state)).length;
 
 /** The dialogs that are not about one incident. */
-export type DutyDialog = 'handover' | 'roster' | 'silence' | 'held' | 'bulletin' | 'units' | 'stations' | 'keys';
+export type DutyDialog = 'handover' | 'roster' | 'silence' | 'held' | 'bulletin' | 'units' | 'stations' | 'keys' | 'warn' | 'warnings';

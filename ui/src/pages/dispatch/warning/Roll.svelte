@@ -1,0 +1,224 @@
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import type { WarningRoll, WarningRow, WarningStep, WarningView } from '../../../lib/api/api';
+  import { keepFile } from '../../../lib/browser/file';
+  import type { Desk } from '../../../lib/desk/desk.svelte';
+  import type { Warnings } from '../../../lib/desk/warnings.svelte';
+  import { clock } from '../../../lib/time/clock.svelte';
+  import { poll } from '../../../lib/time/poll';
+  import { dayOf, hourOf } from '../../../lib/time/times';
+  import Trouble from '../../../parts/Trouble.svelte';
+  import { reasonOf } from '../../../words/reason';
+  import { warningTitle } from '../../../words/warning';
+  import { say } from '../../../words/words.svelte';
+  import AskOnce from './AskOnce.svelte';
+  import { listsOf, marksOf, type ByHand } from './roll';
+  import RollAnswered from './RollAnswered.svelte';
+  import RollHead from './RollHead.svelte';
+  import RollLegend from './RollLegend.svelte';
+  import RollUnanswered from './RollUnanswered.svelte';
+  import { tallyWords, unanswered } from './tally';
+  import VillageDialog from './VillageDialog.svelte';
+  import VillagesMap from './VillagesMap.svelte';
+  import WarningForm from './WarningForm.svelte';
+
+  // The roll of one warning, in the place of queue, map and incident.
+  const { desk, warnings, listed, bars }: { desk: Desk; warnings: Warnings; listed: WarningView; bars: Snippet } = $props();
+
+  /** Answers and numbers send no frame, so the roll is read again after so many ms. */
+  const [readEvery, readEveryOver] = [3_000, 30_000];
+
+  let roll = $state.raw<WarningRoll>();
+  let readAt = 0;
+  let readings = 0;
+  let stale = $state('');
+  let trouble = $state('');
+  let calledAgain = $state('');
+  let busy = $state(false);
+  let openedID = $state('');
+  let dialog = $state<'change' | 'end'>();
+  /** As it was when its button was pressed: the rows move with every reading. */
+  let noting = $state.raw<{ row: WarningRow; what: ByHand; version: number }>();
+
+  // The desk makes a new roll for another warning. A request may outlive the roll, and with it the prop.
+  // svelte-ignore state_referenced_locally
+  const path = `/v1/warnings/${listed.id}`;
+  const listedVersion = $derived(listed.version);
+  const warning = $derived(roll?.warning ?? listed);
+  const isOpen = $derived(warning.state === 'open');
+  const rows = $derived(roll?.rows ?? []);
+  const lists = $derived(listsOf(rows));
+  const marks = $derived(marksOf(rows));
+  const opened = $derived(rows.find((r) => r.village.id === openedID));
+
+  async function read(): Promise<void> {
+    const turn = ++readings;
+    try {
+      const got = await desk.client.get<WarningRoll>(`${path}/roll`);
+      if (turn === readings) [roll, stale, readAt] = [got, '', clock.now];
+    } catch (e) {
+      if (turn === readings) stale = roll ? say('roll.stale', { time: hourOf(readAt, true), why: reasonOf(e) }) : reasonOf(e);
+    }
+  }
+
+  $effect(() => {
+    void listedVersion;
+    return poll(read, () => (isOpen ? readEvery : readEveryOver));
+  });
+
+  /** A refusal may mean that the warning has changed, so the roll is read again in any case. */
+  async function post(to: string, body: unknown): Promise<void> {
+    try {
+      await desk.client.post(`${path}/${to}`, body);
+    } finally {
+      void warnings.load();
+      await read();
+    }
+  }
+
+  const step = (which: WarningStep['step']): Promise<void> => post('steps', { version: warning.version, step: which });
+
+  async function attempt(work: () => Promise<void>): Promise<void> {
+    [busy, trouble] = [true, ''];
+    await work().catch((e: unknown) => (trouble = reasonOf(e)));
+    busy = false;
+  }
+
+  async function callAgain(): Promise<void> {
+    await step('call_again');
+    calledAgain = say('roll.called_again', { time: hourOf(clock.now) });
+  }
+
+  async function save(): Promise<void> {
+    const name = say('roll.file', { title: warningTitle(warning.terms), day: dayOf(warning.issued_at) });
+    keepFile(await desk.client.workbook(`${path}/roll.xlsx`), `${warning.terms.drill ? `${say('app.drill')}-` : ''}${name}.xlsx`);
+  }
+
+  const open = (id: string): void => void (openedID = id);
+
+  function note(row: WarningRow, what: ByHand): void {
+    [openedID, noting] = ['', { row, what, version: warning.version }];
+  }
+
+  function changed(): void {
+    dialog = undefined;
+    void read();
+  }
+</script>
+
+<main aria-label={say('roll.title')} aria-busy={!roll && !stale}>
+  <div class="left">
+    <RollHead {warning} ready={roll !== undefined} change={() => (dialog = 'change')} end={() => (dialog = 'end')} />
+    {@render bars()}
+    <div class="map"><VillagesMap county={desk.county} {marks} choose={open} /></div>
+    <RollLegend unplaced={rows.length - marks.length} />
+  </div>
+  <div class="right">
+    <div class="count">
+      <h2 class:lacks={lists.silent.length} aria-live="polite">{tallyWords(warning)}</h2>
+      <p class="quiet">{unanswered(warning) ? say('roll.answered', { n: warning.tally?.answered ?? 0 }) : ''} <span role="status">{calledAgain}</span></p>
+      <button type="button" class="plain" disabled={busy} onclick={() => attempt(save)}>{say('roll.save')}</button>
+      {#if warning.may_change && unanswered(warning)}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('roll.call_again')}</button>{/if}
+    </div>
+    <Trouble said={trouble || stale} />
+    {#if unanswered(warning)}<RollUnanswered silent={lists.silent} calling={lists.calling} {open} note={isOpen ? note : undefined} />{/if}
+    {#if roll}<RollAnswered help={lists.help} rest={lists.rest} total={roll.total} villages={rows.length} move={warning.terms.move ?? false} {open} />{/if}
+  </div>
+</main>
+
+{#if opened}
+  <VillageDialog row={opened} {warning} {note} count={(numbers) => post('numbers', numbers)} close={() => (openedID = '')} />
+{:else if noting}
+  {@const { row, what, version } = noting}
+  <AskOnce
+    title={say(`roll.ask.${what}`, { village: [row.village.township, row.village.name].filter(Boolean).join(' ') })}
+    means={say(what === 'send' ? 'roll.ask.send.means' : 'roll.ask.answer.means')}
+    yes={say('roll.ask.yes')}
+    agree={() => post('answers', { version, village: row.village.id, answer: what === 'send' ? 'sent_to_door' : 'reached' })}
+    close={() => (noting = undefined)}
+  />
+{:else if dialog === 'end'}
+  <AskOnce
+    title={say('roll.end.ask', { title: warningTitle(warning.terms) })}
+    means={`${tallyWords(warning)}${say('roll.end.means')}`}
+    yes={say('roll.end.yes')}
+    agree={() => step('end')}
+    close={() => (dialog = undefined)}
+  />
+{:else if dialog === 'change'}
+  <WarningForm {desk} {warnings} of={warning} warned={rows.map((r) => r.village.id)} sent={changed} close={() => (dialog = undefined)} />
+{/if}
+
+<style>
+  main {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr) max(700px, 48%);
+  }
+  .left,
+  .right {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .right {
+    padding: 0 10px;
+    border-left: 1px solid var(--line);
+  }
+  .map {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    overflow: hidden;
+    font-size: 14px;
+  }
+  .count {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 0 10px;
+    padding: 8px 0 8px 12px;
+  }
+  .count button {
+    flex: none;
+  }
+  h2 {
+    font-size: 24px;
+    line-height: 1.2;
+  }
+  h2:lang(en) {
+    font-size: 19px;
+  }
+  .lacks {
+    color: var(--g1);
+  }
+  .count p {
+    flex: 1;
+    font-size: 14px;
+    line-height: 1.25;
+  }
+  .count span {
+    display: block;
+  }
+  @media (max-width: 1100px) {
+    main {
+      display: flex;
+      flex-direction: column;
+    }
+    .left {
+      display: contents;
+    }
+    .map {
+      flex: none;
+      order: 1;
+      height: 45vh;
+    }
+    .count {
+      flex-wrap: wrap;
+    }
+    .count p {
+      min-width: 7em;
+    }
+  }
+</style>

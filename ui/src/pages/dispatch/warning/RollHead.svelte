@@ -1,0 +1,37 @@
+<script lang="ts">
+  import type { WarningView } from '../../../lib/api/api';
+  import Menu from '../../../parts/Menu.svelte';
+  import { minuteWords } from '../../../words/warning';
+  import { say } from '../../../words/words.svelte';
+  import Terms from './Terms.svelte';
+
+  const { warning: w, ready, change, end }: { warning: WarningView; ready: boolean; change: () => void; end: () => void } = $props();
+
+  const facts = $derived([
+    say('roll.issued', { issuer: w.terms.issuer, time: minuteWords(w.issued_at) }),
+    say('roll.area', { townships: w.tally?.townships ?? 0, n: w.tally?.villages ?? 0 }),
+    ...(w.state === 'open' ? [say('roll.until', { time: minuteWords(w.terms.until * 1000) })] : []),
+  ]);
+</script>
+
+<section aria-label={say('roll.warning')}>
+  <Terms terms={w.terms} facts={facts.join(' · ')}>
+    {#if w.may_change}
+      <Menu label={say('roll.change_or_end')}>
+        <button type="button" disabled={!ready} onclick={change}>{say('roll.change')}</button>
+        <button type="button" onclick={end}>{say('roll.end')}</button>
+      </Menu>
+    {:else if w.state !== 'open'}
+      <strong class="badge">{say(`roll.state.${w.state}`, { time: minuteWords(w.state === 'ended' ? w.changed_at : w.terms.until * 1000) })}</strong>
+    {/if}
+  </Terms>
+  {#if w.provisional}<p class="notice">{say('roll.provisional')}</p>{/if}
+</section>
+
+<style>
+  section {
+    flex: none;
+    padding: 6px 8px 10px 20px;
+    border-bottom: 1px solid var(--line);
+  }
+</style>

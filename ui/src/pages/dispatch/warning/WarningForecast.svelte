@@ -1,0 +1,47 @@
+<script lang="ts">
+  import type { WarningForecast } from '../../../lib/api/api';
+  import { chosen, say } from '../../../words/words.svelte';
+
+  // What a warning would do, and whom it would not reach.
+  const { forecast: f, isChange }: { forecast: WarningForecast; isChange: boolean } = $props();
+
+  const reasons = ['budget', 'no_number', 'no_way', 'resting'] as const;
+  const list = (names: string[]): string => names.join(say('roll.and'));
+  const means = $derived({ n: Math.max(1, Math.ceil(f.seconds / 60)), lines: f.lines, modems: f.modems });
+</script>
+
+<section aria-label={say('roll.forecast')}>
+  <div class="card">
+    {#if isChange}<p>{say(f.asks_again ? 'roll.forecast.asks_again' : 'roll.forecast.answers_stay')}</p>{/if}
+    <h3>{say('roll.forecast.people', { villages: f.villages, n: f.people })}</h3>
+    <p>{say(`roll.forecast.way.${f.way}`)}</p>
+    {#if f.way !== 'page' && f.people}<p>{f.seconds ? say('roll.forecast.time', means) : say('roll.forecast.means', means)}</p>{/if}
+  </div>
+  {#if f.lacks}<p class="notice">{f.lacks[chosen.language]}</p>{/if}
+  {#if f.nobody?.length}
+    <p class="notice"><strong>{say('roll.forecast.nobody', { n: f.nobody.length })}</strong> {list(f.nobody.map((v) => v.name))}</p>
+  {/if}
+  {#each reasons as why (why)}
+    {@const missed = f.unreached?.filter((m) => m.why === why) ?? []}
+    {#if missed.length}
+      <details class="notice" open={missed.length <= 12}>
+        <summary><strong>{say(`roll.forecast.miss.${why}`, { n: missed.length })}</strong></summary>
+        {list(missed.map((m) => `${m.village} ${m.name}`))}
+      </details>
+    {/if}
+  {/each}
+</section>
+
+<style>
+  section {
+    display: grid;
+    gap: 8px;
+    overflow-wrap: anywhere;
+  }
+  .card {
+    padding: 12px 14px;
+  }
+  summary {
+    cursor: pointer;
+  }
+</style>

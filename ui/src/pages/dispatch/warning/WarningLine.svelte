@@ -1,0 +1,44 @@
+<script lang="ts">
+  import type { WarningView } from '../../../lib/api/api';
+  import DrillMark from '../../../parts/DrillMark.svelte';
+  import { warningTitle } from '../../../words/warning';
+  import { tallyWords, unanswered } from './tally';
+
+  // One line for a warning, which leads to its roll.
+  const { warning: w, show }: { warning: WarningView; show: (w: WarningView) => void } = $props();
+
+  const lacks = $derived(w.state === 'open' && unanswered(w) > 0);
+</script>
+
+<button type="button" class:lacks class:red={w.terms.level === 'red'} onclick={() => show(w)}>
+  {#if w.terms.drill}<DrillMark />{/if}
+  <strong>{warningTitle(w.terms)}</strong>
+  <span>{tallyWords(w)}</span>
+  <span aria-hidden="true">›</span>
+</button>
+
+<style>
+  button {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    width: 100%;
+    padding: 4px 14px;
+    border-bottom: 1px solid var(--line);
+    border-radius: 0;
+    background: var(--panel);
+    color: var(--ink);
+    font-weight: 400;
+    text-align: left;
+    outline-offset: -3px;
+  }
+  strong + span {
+    flex: 1;
+  }
+  .lacks {
+    background: var(--g2-soft);
+  }
+  .lacks.red {
+    background: var(--g1-soft);
+  }
+</style>

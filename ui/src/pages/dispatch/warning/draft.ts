@@ -1,0 +1,71 @@
+import type { WarningTerms, WarningView, WarningVillage } from '../../../lib/api/api';
+import { initials } from '../../../lib/county/initials';
+import { fromInput, inputTime } from '../../../lib/time/times';
+
+// The fields of the form with which a desk passes a warning on.
+
+export const hazards = ['flood', 'flash_flood', 'rainstorm', 'landslide', 'typhoon', 'gale', 'snow', 'cold', 'heat', 'forest_fire', 'other'] as const;
+export const levels = ['blue', 'yellow', 'orange', 'red'] as const;
+
+const hour = 3_600_000;
+/** A station takes no warning that lasts longer, in ms. */
+export const longest = 7 * 24 * hour;
+
+// eslint-disable-next-line @typescript-eslint/consistent-type-definitions -- Draft needs an index signature, which an interface lacks
+export type Fields = {
+  /** Set by the first attempt to send, and kept for each retry. */
+  id: string;
+  hazard: WarningTerms['hazard'] | '';
+  level: WarningTerms['level'] | '';
+  issuer: string;
+  advice: string;
+  until: string;
+  /** Of a change: those that are added. */
+  villages: string[];
+  move: boolean;
+  calls: boolean;
+  drill: boolean;
+  askAgain: boolean;
+};
+
+export const timeField = (at: number): string => inputTime(new Date(at).toISOString());
+
+/** The fields of a change, or of a new warning that lasts a day. Nobody should send a kind or level that he did not choose. */
+export function fieldsOf(terms: WarningTerms | undefined, issuer: string, now: number): Fields {
+  const { hazard = '', level = '', advice = '', move = false, calls = false, drill = false } = terms ?? {};
+  const until = timeField(terms ? terms.until * 1000 : Math.ceil(now / hour + 24) * hour);
+  return { id: '', hazard, level, issuer: terms?.issuer ?? issuer, advice, until, villages: [], move, calls, drill, askAgain: false };
+}
+
+/** Undefined until a kind and a level are chosen. A change keeps the villages that are warned. */
+export function termsOf({ hazard, level, issuer, advice, until, villages, move, calls, drill }: Fields, warned: string[]): WarningTerms | undefined {
+  if (!hazard || !level) return undefined;
+  const all = [...new Set([...warned, ...villages])];
+  return { hazard, level, issuer: issuer.trim(), advice: advice.trim(), until: fromInput(until).getTime() / 1000, villages: all, move, calls, drill };
+}
+
+/** A retry is answered with the warning of the first attempt, even if the form was changed in between. */
+export function isAsSent(made: WarningView, sent: WarningTerms): boolean {
+  const gist = (t: WarningTerms): string => JSON.stringify([t.hazard, t.level, t.issuer, t.advice, t.until, !t.move, !t.calls, !t.drill]);
+  return gist(made.terms) === gist(sent) && made.tally?.villages === sent.villages?.length;
+}
+
+export interface Township {
+  name: string;
+  villages: WarningVillage[];
+}
+
+/** The villages by township, in the station's order. */
+export function byTownship(villages: WarningVillage[]): Township[] {
+  const names = [...new Set(villages.map((v) => v.township ?? ''))];
+  return names.map((name) => ({ name, villages: villages.filter((v) => (v.township ?? '') === name) }));
+}
+
+/** Makes a search by name, township or initials. Several names may be given at once, as pasted from an order. */
+export function searchOf(villages: WarningVillage[]): (typed: string) => WarningVillage[] {
+  const index = villages.map((v) => ({ v, text: `${v.name} ${v.township ?? ''} ${initials(v.name)}`.toLowerCase() }));
+  return (typed) => {
+    const terms = typed.toLowerCase().split(/[\s,;，、；]+/).filter(Boolean);
+    return terms.length ? index.filter(({ text }) => terms.some((t) => text.includes(t))).map(({ v }) => v) : villages;
+  };
+}

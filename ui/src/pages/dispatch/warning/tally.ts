@@ -1,0 +1,11 @@
+import type { WarningView } from '../../../lib/api/api';
+import { say } from '../../../words/words.svelte';
+
+/** How many villages of this desk's area have not answered. */
+export const unanswered = ({ tally }: WarningView): number => (tally ? tally.villages - tally.answered : 0);
+
+export function tallyWords(w: WarningView): string {
+  const n = unanswered(w);
+  if (n === 0) return say('roll.all_answered', { n: w.tally?.villages ?? 0 });
+  return say(w.state === 'open' ? 'roll.unanswered' : 'roll.unanswered.over', { n });
+}

@@ -1,0 +1,36 @@
+import type { WarningView } from '../../../lib/api/api';
+import { tab } from '../../../lib/browser/storage';
+import type { Desk } from '../../../lib/desk/desk.svelte';
+import { Warnings } from '../../../lib/desk/warnings.svelte';
+
+const storedAs = 'hive.dispatch.roll';
+
+/** WarningDesk says which roll takes the place of the queue. Make it while a component is initialised. */
+export class WarningDesk {
+  readonly warnings: Warnings;
+  #shownID = $state(tab.read(storedAs) ?? '');
+
+  constructor(desk: Desk) {
+    this.warnings = new Warnings(() => desk);
+  }
+
+  /** The warnings whose roll this desk may read. */
+  get all(): WarningView[] {
+    return this.warnings.list.filter((w) => w.tally);
+  }
+
+  get shown(): WarningView | undefined {
+    return this.all.find((w) => w.id === this.#shownID);
+  }
+
+  show(w: WarningView): void {
+    this.#shownID = w.id;
+    tab.write(storedAs, w.id);
+  }
+
+  /** Goes back to the queue. */
+  leave(): void {
+    this.#shownID = '';
+    tab.drop(storedAs);
+  }
+}
