@@ -51,7 +51,7 @@ func (r *Rules) denied(k Kind, actor PersonID, by ActorContext, in *Incident) *D
 	if row.maker == admins {
 		return deniedPeople(k, actor, by)
 	}
-	if row.maker == readers && actor != "" {
+	if (row.maker == readers || row.maker == fixedRule) && actor != "" {
 		return nil
 	}
 	if actor == "" { // the station acts by itself

@@ -156,6 +156,9 @@ func (r *Rules) judgeDirectory(s *State, e Event, by ActorContext) Verdict {
 	if v := d.judgeRegister(e.Body); !v.Accepted() {
 		return v
 	}
+	if v := d.judgeWarning(e, by); !v.Accepted() {
+		return v
+	}
 	if code := d.judgeRollout(e.Body); code != Accepted {
 		return Verdict{Code: code}
 	}
@@ -202,13 +205,23 @@ func (d *Directory) possible(body Body, home CellID) Code {
 	return Accepted
 }
 
-// advance returns the directory after one more line; d is not changed.
+// branch returns d for a second history, whose lines must not land in the spare room of d's log.
+func (d *Directory) branch() *Directory {
+	if d == nil {
+		return nil
+	}
+	n := *d
+	n.Log = slices.Clip(n.Log)
+	return &n
+}
+
+// advance returns the directory after one more line; d is not changed. Only one history may continue d: see branch.
 func (d *Directory) advance(l Line) *Directory {
 	var n Directory
 	if d != nil {
 		n = *d
 	}
-	n.Log = append(slices.Clip(n.Log), l)
+	n.Log = append(n.Log, l)
 	if !l.Verdict.Accepted() {
 		return &n
 	}

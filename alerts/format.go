@@ -72,6 +72,8 @@ const (
 	// FormatGrids introduced the turn of a grid's own workers, rounds of a whole township, the court's liaisons, the shorter
 	// ends of small matters, and incidents about troubles of stations.
 	FormatGrids = 15
+	// FormatWarnings introduced warnings to chosen villages.
+	FormatWarnings = 15
 
 	// FormatCurrent is the version that this program announces.
 	FormatCurrent = 15

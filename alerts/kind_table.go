@@ -10,7 +10,8 @@ const (
 	trustedStation              // people, and police posts and centres automatically
 	onlyStations
 	onlyTrusted
-	readers // made by a station for a person who reads: the rules cannot switch that off
+	readers   // made by a station for a person who reads: the rules cannot switch that off
+	fixedRule // people, as judgeWarning says
 )
 
 func (m maker) allowsStation(by StationKind) bool {
@@ -21,7 +22,9 @@ func (m maker) allowsStation(by StationKind) bool {
 func (m maker) stationsOnly() bool { return m == onlyStations || m == onlyTrusted }
 
 // inMoveTable reports whether Rules.Moves must have a row for the kind.
-func (m maker) inMoveTable() bool { return !m.stationsOnly() && m != admins && m != readers }
+func (m maker) inMoveTable() bool {
+	return !m.stationsOnly() && m != admins && m != readers && m != fixedRule
+}
 
 // moment says when an event of a kind makes sense. At other times a decision is refused, while a fact is accepted but
 // not offered on screens.
@@ -197,6 +200,11 @@ var kindTable = []kindRow{
 	directoryKind(KindRolloutOrdered, func() directoryBody { return new(RolloutOrdered) }, traits{maker: admins}),
 	directoryKind(KindRolloutStepped, func() directoryBody { return new(RolloutStepped) }, traits{maker: onlyTrusted}),
 	directoryKind(KindMaintenanceAsked, func() directoryBody { return new(MaintenanceAsked) }, traits{maker: admins, format: FormatGrids}),
+
+	directoryKind(KindWarningSet, func() directoryBody { return new(WarningSet) }, traits{maker: fixedRule, format: FormatWarnings}),
+	directoryKind(KindWarningAnswered, func() directoryBody { return new(WarningAnswered) }, traits{maker: fixedRule, format: FormatWarnings}),
+	directoryKind(KindWarningCounted, func() directoryBody { return new(WarningCounted) }, traits{maker: fixedRule, format: FormatWarnings}),
+	directoryKind(KindWarningTried, func() directoryBody { return new(WarningTried) }, traits{maker: onlyStations, format: FormatWarnings}),
 
 	// The description is needed wherever the alarm is heard; the caller's number only in the incident's own cell.
 	incidentKind(KindDescribed, func() incidentBody { return &Attached{AttachedKind: KindDescribed} }, traits{when: whileAlarmOpen, countywide: true, informational: true}),

@@ -133,6 +133,12 @@ const (
 	// What an admin asked of a station over the mesh; maintenance.go. In the home cell.
 	KindMaintenanceAsked Kind = "maintenance_asked"
 
+	// Warnings to chosen villages; warning.go. In the home cell.
+	KindWarningSet      Kind = "warning_set"
+	KindWarningAnswered Kind = "warning_answered"
+	KindWarningCounted  Kind = "warning_counted"
+	KindWarningTried    Kind = "warning_tried"
+
 	// What people wrote, erased on an order; erasure.go. In the home cell.
 	KindTextsErased Kind = "texts_erased"
 

@@ -25,9 +25,10 @@ const (
 	ReadMaintain ReadReason = "maintain" // an admin keeps the register
 	ReadUnstated ReadReason = "unstated" // a program that does not say why
 	ReadListed   ReadReason = "listed"   // it stood in a list or on a live screen: see ListsRead
+	ReadWarning  ReadReason = "warning"  // it stood among a village's doors to knock on, during a warning to move
 )
 
-var readReasons = []ReadReason{ReadHandling, ReadCheck, ReadAudit, ReadRequested, ReadAlarm, ReadSent, ReadMaintain, ReadUnstated, ReadListed}
+var readReasons = []ReadReason{ReadHandling, ReadCheck, ReadAudit, ReadRequested, ReadAlarm, ReadSent, ReadMaintain, ReadUnstated, ReadListed, ReadWarning}
 
 func (p *problems) readReason(why ReadReason) {
 	p.bad(!slices.Contains(readReasons, why), "why %.40q: want one of %s", why, join(readReasons))

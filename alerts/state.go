@@ -47,7 +47,7 @@ func NewState(cell CellID) *State {
 func (s *State) Fork() *State {
 	f := NewState(s.Cell)
 	f.Epoch, f.Index, f.Chain, f.parent = s.Epoch, s.Index, s.Chain, s
-	f.directory, f.ended = s.directory, s.ended
+	f.directory, f.ended = s.directory.branch(), s.ended
 	maps.Copy(f.busy, s.busy)
 	return f
 }
@@ -58,6 +58,7 @@ func (s *State) Snapshot() *State {
 	c.incidents, c.compacted, c.archived, c.merged = maps.Clone(s.incidents), maps.Clone(s.compacted), maps.Clone(s.archived), maps.Clone(s.merged)
 	c.busy, c.unattached = maps.Clone(s.busy), maps.Clone(s.unattached)
 	c.open, c.alarms, c.migrating = maps.Clone(s.open), maps.Clone(s.alarms), maps.Clone(s.migrating)
+	c.directory = s.directory.branch()
 	c.order, c.recentlyClosed = slices.Clone(s.order), slices.Clone(s.recentlyClosed)
 	return &c
 }

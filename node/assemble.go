@@ -42,6 +42,7 @@ import (
 	"hivemesh/node/internal/tokens"
 	"hivemesh/node/internal/upkeep"
 	"hivemesh/node/internal/view"
+	"hivemesh/node/internal/warning"
 	"hivemesh/node/web"
 )
 
@@ -146,10 +147,13 @@ func (n *Node) newBells(env Environment) {
 		Self: n.identity.Who, Now: n.peer.Now, Keyring: n.keyring, County: n.county, People: n.people, View: n.view, Door: n.door,
 		PagesOf: n.phoneFinder().PagesOf,
 	})
-	n.pusher = push.New(push.Config{Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor})
+	n.warnings = warning.New(warning.Config{Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, LineLacks: n.phrases.LacksForWarning, Log: n.log})
+	n.pusher = push.New(push.Config{
+		Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
+	})
 	line := lifeline.New(b, n.intake, n.monitor)
 	n.notifier = notify.New(notify.Config{
-		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor,
+		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
 		OpenModem: env.Modem, OpenLine: env.line, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For, Voice: n.phrases,
 	})
 }
@@ -216,6 +220,7 @@ func (n *Node) newScheduler() error {
 	}
 	n.presence.SetNotifier(n.notifier)
 	n.scheduler.EveryTick(n.notifier.Tick)
+	n.scheduler.EveryTick(func() { n.warnings.Tick(n.notifier) })
 	n.scheduler.EveryTick(func() {
 		space, _ := peer.Disk()
 		n.monitor.NoteDisk(space)
@@ -285,7 +290,7 @@ func (n *Node) newWeb() {
 	stations := lists.Stations{County: n.county, Registry: n.people, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing, cfg.Retirements = stations, n.pairing, n.retirement
 	cfg.StationHealth, cfg.ModemTests, cfg.LineTests = n.health, n.notifier.ModemTests(), n.notifier.LineTests()
-	cfg.Covered = n.covered
+	cfg.Covered, cfg.Warnings = n.covered, n.warnings
 	cfg.Maintenance = n.maintenance
 	cfg.Factors = n.factors
 	cfg.Clock = countyClock{n.peer}

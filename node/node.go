@@ -49,6 +49,7 @@ import (
 	"hivemesh/node/internal/submit"
 	"hivemesh/node/internal/submit/intake"
 	"hivemesh/node/internal/view"
+	"hivemesh/node/internal/warning"
 	"hivemesh/node/web"
 )
 
@@ -92,6 +93,7 @@ type Node struct {
 	factors     *signin.Factors
 	scheduler   *scheduler.Scheduler
 	pusher      *push.Pusher
+	warnings    *warning.Room
 	notifier    *notify.Notifier
 	inputs      *inputs.Keeper
 	broker      *mqtt.Client // nil: no broker is set

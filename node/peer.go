@@ -105,7 +105,9 @@ func (n *Node) onRecorded(cell alerts.CellID, c alerts.Change) {
 		if c.Entry.Event.Kind == alerts.KindDeskTaken {
 			n.attachments.ShiftsChanged()
 		}
-		n.directoryChanged()
+		if alerts.WarningOf(c.Entry.Event.Body) == "" { // a night has thousands, and they change nothing else
+			n.directoryChanged()
+		}
 		n.view.AdvanceRecord(cell, api.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index})
 	}
 	n.door.Recorded(c.Entry)

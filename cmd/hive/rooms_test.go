@@ -43,6 +43,7 @@ var rooms = []string{
 	"node/internal/scheduler",
 	"node/internal/upkeep",
 	"node/internal/bell",
+	"node/internal/warning",
 	"node/internal/push",
 	"node/internal/lifeline",
 	"node/internal/meshcall",

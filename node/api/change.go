@@ -22,4 +22,5 @@ type Change struct {
 	Delivery      DeliveryStatus
 	Stations      bool // the list of stations changed
 	ConfigChanged bool // rules, territory or base map changed
+	Warnings      bool // a warning was sent, changed or ended
 }

@@ -5,6 +5,11 @@ import "hivemesh/alerts"
 // codesInChinese says for every problem code what happened and what to do. A problem has a text of its own only to name
 // particulars, such as a person, a row or a limit, or where its code has another meaning.
 var codesInChinese = map[string]string{
+	// Warnings.
+	"unknown_warning": "本站没有这条预警：它可能还没传到，或已过了保存期。请刷新页面",
+	"warning_changed": "这条预警刚刚更新过。请看过新的内容再操作",
+	"warning_over":    "这条预警已经解除或到期。险情还在的话，请重新发一条",
+
 	// Any request.
 	"abandoned":      "还没有算完，请求就中断了。请再试一次，多等一会儿",
 	"demo":           "演示县不能这样做",

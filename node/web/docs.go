@@ -47,6 +47,7 @@ func serverFrames() []frameDoc {
 		{"positions", "Positions that changed, at most once a second. Dispatchers get all of their areas. Police on duty get each other's, police and the leader of an alarm those of its people, and whoever accepted it the leader's.", api.PositionsFrame{}},
 		{"board", "The whole unit board, when it changed, at most once a second. For dispatchers.", api.BoardFrame{}},
 		{"papers", "Rules, territory or base map changed: load them again.", api.ConfigFrame{}},
+		{"warnings", "A warning was sent, changed or ended: ask GET /v1/warnings.", api.WarningsFrame{}},
 		{"stations", "The list of stations changed: where to connect if this one fails.", api.StationsFrame{}},
 		{"new_device", "Another device was let in as this person within 30 days, and has signed in at this station. For the person's earlier devices; repeated after every hello.", api.NewDeviceFrame{}},
 		{"error", "A frame was invalid, or history is incomplete. The connection stays open.", api.ErrorFrame{}},

@@ -69,6 +69,7 @@ type Config struct {
 	LineTests     ModemTests    // nil: no telephone line can
 	Maintenance   maintenance   // nil: no station can be looked into from here
 	Covered       CoveredStore  // nil: this station keeps no covered ground
+	Warnings      warnings      // nil: this station keeps no warnings
 
 	AccessLog      accessLog      // nil: this station keeps no log of access
 	TrustedProxies []netip.Prefix // whose X-Forwarded-For is believed, besides this machine's
@@ -189,6 +190,7 @@ func New(cfg Config) *Server {
 		maintenanceServer{cfg.Maintenance},
 		stationHealthServer{cfg.StationHealth, p.county},
 		coveredServer{cfg.Covered, p.county, p.incidents},
+		warningServer{cfg.Warnings},
 		newSlipServer(p),
 		changeServer{cfg.Changes, p.tracker, p.views},
 		newDocServer(p), // last: it describes the routes before it

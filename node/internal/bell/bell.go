@@ -218,6 +218,9 @@ func (b *Bell) Link(home alerts.StationID, in alerts.IncidentID) string {
 	return b.link(home, "/patrol#"+alerts.Number(in))
 }
 
+// PatrolLink is like Link, for the first page.
+func (b *Bell) PatrolLink(home alerts.StationID) string { return b.link(home, "/patrol") }
+
 // StationsLink is like Link, for the admins' page of stations.
 func (b *Bell) StationsLink(home alerts.StationID) string { return b.link(home, "/admin#health.tab") }
 
@@ -236,4 +239,9 @@ func (b *Bell) link(home alerts.StationID, path string) string {
 		return ""
 	}
 	return url + path
+}
+
+// IsLandline reports whether a plain number takes no texts: it has an area code, or is a local one of seven or eight digits.
+func IsLandline(number string) bool {
+	return strings.HasPrefix(number, "0") && !strings.HasPrefix(number, "00") || len(number) == 7 || len(number) == 8
 }

@@ -13,6 +13,7 @@ type Notifiers struct {
 	SMS         string `yaml:"sms,omitempty"`           // the modem's device, or auto
 	SMSPerDay   *int   `yaml:"sms_per_day,omitempty"`   // nil: DefaultSMSPerDay
 	CallsPerDay *int   `yaml:"calls_per_day,omitempty"` // nil: DefaultCallsPerDay
+	PerWarning  *int   `yaml:"per_warning,omitempty"`   // texts, and as many calls by the modem; nil: DefaultPerWarning
 	DutyNumber  string `yaml:"duty_number,omitempty"`   // of the police post, for when this station cannot reach it
 	Contacts    string `yaml:"contacts,omitempty"`      // path of numbers that replace the register's
 	SIP         *SIP   `yaml:"sip,omitempty"`           // nil: there is no line
@@ -29,6 +30,9 @@ const (
 	DefaultCallsPerDay = 30
 )
 
+// DefaultPerWarning is a warning's own budget at one station: a text to each responsible person of a county.
+const DefaultPerWarning = 600
+
 // Check returns the mistakes under the key carriers.
 func (c Notifiers) Check() error {
 	var errs []error
@@ -42,6 +46,7 @@ func (c Notifiers) Check() error {
 	bad((c.Webhook != "") != (c.Secret != ""), "carriers：webhook 和 webhook_secret 都要填写", "carriers: webhook and webhook_secret must both be set")
 	bad(c.DutyNumber != "" && c.SMS == "", "carriers：duty_number 要靠短信模块拨打，请同时设置 sms", "carriers: duty_number needs sms, the modem that rings it")
 	bad(c.SMSPerDay != nil && *c.SMSPerDay < 0 || c.CallsPerDay != nil && *c.CallsPerDay < 0, "carriers：sms_per_day 和 calls_per_day 不能小于 0", "carriers: sms_per_day and calls_per_day must be 0 or more")
+	bad(c.PerWarning != nil && *c.PerWarning < 0, "carriers：per_warning 不能小于 0", "carriers: per_warning must be 0 or more")
 	if _, err := sheet.Digits(c.DutyNumber); err != nil {
 		errs = append(errs, fmt.Errorf("carriers: duty_number: %w", err))
 	}

@@ -15,6 +15,7 @@ type SIP struct {
 	Gateway     string `yaml:"gateway"`                 // host, or host:port
 	Lines       int    `yaml:"lines"`                   // calls at once
 	CallsPerDay *int   `yaml:"calls_per_day,omitempty"` // nil: DefaultLineCallsPerDay
+	PerWarning  *int   `yaml:"per_warning,omitempty"`   // calls; nil: DefaultLineCallsPerWarning
 	Listen      string `yaml:"listen,omitempty"`        // "": port 5060 of the address that faces the gateway
 	Number      string `yaml:"number,omitempty"`        // the line's own
 	Prefix      string `yaml:"prefix,omitempty"`        // for an outside line
@@ -27,6 +28,8 @@ type SIP struct {
 const (
 	// DefaultLineCallsPerDay is enough for ten waves.
 	DefaultLineCallsPerDay = 300
+	// DefaultLineCallsPerWarning is three tries for a thousand people.
+	DefaultLineCallsPerWarning = 3000
 	// MaxLines is more than six E1 trunks carry.
 	MaxLines = 200
 )
@@ -63,6 +66,7 @@ func (c *SIP) check() error {
 		"give the gateway's IPv4 address or host name, such as 192.168.1.20 or 192.168.1.20:5060")
 	bad(!isSIPAddress(c.Listen, true), "listen", "请写本机的地址和端口，如 192.168.1.5:5062", "give this machine's address and port, such as 192.168.1.5:5062")
 	bad(c.Lines < 1 || c.Lines > MaxLines, "lines", "请写能同时打几路电话，1 到 "+most, "give the number of calls at once, from 1 to "+most)
+	bad(c.PerWarning != nil && *c.PerWarning < 0, "per_warning", "不能小于 0", "must be 0 or more")
 	bad(c.CallsPerDay != nil && *c.CallsPerDay < 0, "calls_per_day", "不能小于 0", "must be 0 or more")
 	bad(!sipNumber.MatchString(c.Number), "number", "只写数字，不要空格和横线", "write digits only, without blanks or dashes")
 	bad(!sipPrefix.MatchString(c.Prefix), "prefix", "请写打外线前要拨的数字，如 9", "give the digits for an outside line, such as 9")

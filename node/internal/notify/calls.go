@@ -71,6 +71,9 @@ func (n *Notifier) callToLocked(number string) *ringing {
 // hangUpLocked ends the calls whose summons no longer stands: the next person is waiting for the line.
 func (n *Notifier) hangUpLocked() {
 	for _, r := range n.ringing {
+		if t := n.tryOfLocked(r.way, r.Message); t != nil && !n.cfg.Warnings.Wanted(t.Try) {
+			r.hangUp(errNoAnswer)
+		}
 		l := n.ladders[keyOf(r.Message)]
 		if l == nil || r.Ended || isPlace(l.Person) {
 			continue
@@ -102,30 +105,36 @@ func (n *Notifier) whyStopLocked(r *ringing, l *ladder) error {
 	return nil
 }
 
-// clearLinesLocked ends a limited source's call for each one of a confirmed alarm that finds no free line, the latest first.
+// clearLinesLocked ends a warning's call for each one of an alarm that finds no free line, and then a limited source's for each
+// one of a confirmed alarm.
 func (n *Notifier) clearLinesLocked() {
 	for _, w := range n.ways {
-		if w.lines == 0 || !w.queue.AnyDue(n.goesFirstLocked) {
-			continue
-		}
-		calls := slices.DeleteFunc(slices.Clone(n.ringing), func(r *ringing) bool { return r.way != w || r.stopped != nil })
-		lacking := max(w.queue.UntriedWhere(n.goesFirstLocked), 1) + len(calls) - w.lines
-		for _, r := range slices.Backward(calls) {
-			if lacking > 0 && n.giveWayLocked(r) {
-				lacking--
-			}
+		if w.lines > 0 {
+			n.clearLocked(w, func(notifiers.Message) bool { return true }, isWarning)
+			n.clearLocked(w, n.goesFirstLocked, n.isLimitedLocked)
 		}
 	}
 }
 
-// giveWayLocked puts a call off if it is a limited source's, and reports whether it is.
-func (n *Notifier) giveWayLocked(r *ringing) bool {
-	l := n.ladders[keyOf(r.Message)]
-	if l == nil || !n.payerOf(l).Limited() {
-		return false
+// clearLocked ends calls that give way, the latest first, until the waiting ones that go first have a line.
+func (n *Notifier) clearLocked(w *way, goesFirst, givesWay func(notifiers.Message) bool) {
+	if !w.queue.AnyDue(goesFirst) {
+		return
 	}
-	r.hangUp(errGaveWay)
-	return true
+	calls := slices.DeleteFunc(slices.Clone(n.ringing), func(r *ringing) bool { return r.way != w || r.stopped != nil })
+	lacking := max(w.queue.UntriedWhere(goesFirst), 1) + len(calls) - w.lines
+	for _, r := range slices.Backward(calls) {
+		if lacking > 0 && givesWay(r.Message) {
+			r.hangUp(errGaveWay)
+			lacking--
+		}
+	}
+}
+
+// isLimitedLocked reports whether a message is a limited source's.
+func (n *Notifier) isLimitedLocked(m notifiers.Message) bool {
+	l := n.ladders[keyOf(m)]
+	return l != nil && n.payerOf(l).Limited()
 }
 
 // call rings a person by the modem, and takes the key that he presses as his answer.

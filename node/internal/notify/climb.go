@@ -2,7 +2,6 @@ package notify
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -99,7 +98,7 @@ func (c *climb) person(s summoned, age time.Duration, whyNot string) {
 	texted := c.others.texted[id] || c.alarm.told[recipient{id, api.BySMS}] && !byStaff(s.Summons)
 	byModem, callDue := c.way(api.BySMS) != nil && (c.Lists(id) || c.others.sendsTexts && !c.others.listed[id]), true
 	if age >= textAfter && byModem {
-		if isLandline(number) {
+		if bell.IsLandline(number) {
 			c.explain(s, api.BySMS, api.BellLandline)
 		} else if c.try(s, api.BySMS, whyNot, maxTexts) {
 			texted, callDue = texted || c.worksLocked(api.BySMS), c.callDue(s, age)
@@ -200,9 +199,4 @@ func (n *Notifier) addressOf(who alerts.PersonID, w *way) string {
 		return name
 	}
 	return n.numberOf(who)
-}
-
-// isLandline reports whether a plain number takes no texts: it has an area code, or is a local one of seven or eight digits.
-func isLandline(number string) bool {
-	return strings.HasPrefix(number, "0") && !strings.HasPrefix(number, "00") || len(number) == 7 || len(number) == 8
 }

@@ -19,7 +19,7 @@ func (c *climb) worthACall(s summoned) bool {
 }
 
 func (c *climb) getsNoText(s summoned) bool {
-	return !c.others.anyModem || isLandline(c.numberOf(s.who.Person))
+	return !c.others.anyModem || bell.IsLandline(c.numberOf(s.who.Person))
 }
 
 // chooseCall takes the line if it works, and else the modem, if the person is this modem's. Otherwise the desk is told why not.
@@ -66,11 +66,13 @@ func (c *climb) call(s summoned, way, whyNot string, due bool) {
 	}
 }
 
-// isFree reports whether a person is in no call of this station. A limited source's call is put off for a confirmed alarm.
+// isFree reports whether a person is in no call of this station. A warning's call is put off for any alarm, and a limited
+// source's for a confirmed one.
 func (c *climb) isFree(s summoned) bool {
 	r := c.callToLocked(c.numberOf(s.who.Person))
-	if r != nil && !c.alarm.payerFor(s.Summons).Limited() {
-		c.giveWayLocked(r)
+	confirmed := !c.alarm.payerFor(s.Summons).Limited()
+	if r != nil && (isWarning(r.Message) || confirmed && c.isLimitedLocked(r.Message)) {
+		r.hangUp(errGaveWay)
 	}
 	return r == nil
 }

@@ -124,8 +124,16 @@ func (g *gateway) CanSay(c phrases.Call) (can bool) {
 	})
 	return can
 }
-func (*gateway) LacksForCalls() error           { return nil }
-func (*gateway) SayWord(w phrases.Word) []int16 { return sound(spelled[w]) }
+func (*gateway) LacksForCalls() error                      { return nil }
+func (*gateway) SayWord(w phrases.Word) []int16            { return sound(spelled[w]) }
+func (*gateway) LacksForWarning(alerts.WarningTerms) error { return nil }
+func (*gateway) ForWarning(alerts.WarningTerms) [][]byte   { return nil }
+func (*gateway) SayWarning(t alerts.WarningTerms, toTownship bool) []int16 {
+	if toTownship {
+		return sound("silent")
+	}
+	return sound(t.Hazard)
+}
 func (*gateway) Say(c phrases.Call) []int16 {
 	text := c.Category + "@" + c.Place.Grid + " " + spelled[c.Then]
 	if c.Support {

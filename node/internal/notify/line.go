@@ -93,20 +93,13 @@ func (l *ladder) dialledFor(s alerts.Summons) bool {
 // dial begins a call, and returns when a line is free: the queue then chooses the next one as late as it can.
 func (n *Notifier) dial(ctx context.Context, m notifiers.Message) error {
 	l := n.line
-	n.mu.Lock()
-	if n.callToLocked(m.To) != nil || !l.Condition().Usable || !n.wantedLocked(l.way, m) {
-		n.mu.Unlock()
+	call := n.beginDial(m)
+	if call == nil {
 		n.done(l.way, notifiers.Outcome{Message: m, Err: errGaveWay})
 		return nil
 	}
-	if st := n.ladders[keyOf(m)].step(api.ByCall); !m.Ended && !slices.Contains(st.Dialled, st.Summons) {
-		st.Dialled = append(st.Dialled, st.Summons)
-	}
-	calling, r := n.beginCallLocked(l.ctx, l.way, m)
-	n.mu.Unlock()
 	l.running.Go(func() {
-		err := n.callByLine(calling, r)
-		n.done(l.way, notifiers.Outcome{Message: m, Err: err})
+		call()
 		select {
 		case l.ended <- struct{}{}:
 		case <-l.ctx.Done():
@@ -120,6 +113,29 @@ func (n *Notifier) dial(ctx context.Context, m notifiers.Message) error {
 		}
 	}
 	return nil
+}
+
+// beginDial returns what makes a call, or nil if it is not to be made now.
+func (n *Notifier) beginDial(m notifiers.Message) func() {
+	l := n.line
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if isWarning(m) {
+		t := n.startTryLocked(l.way, m)
+		if t == nil {
+			return nil
+		}
+		calling, r := n.beginCallLocked(l.ctx, l.way, m)
+		return func() { n.warnByLine(calling, t, r) }
+	}
+	if n.callToLocked(m.To) != nil || !l.Condition().Usable || !n.wantedLocked(l.way, m) {
+		return nil
+	}
+	if st := n.ladders[keyOf(m)].step(api.ByCall); !m.Ended && !slices.Contains(st.Dialled, st.Summons) {
+		st.Dialled = append(st.Dialled, st.Summons)
+	}
+	calling, r := n.beginCallLocked(l.ctx, l.way, m)
+	return func() { n.done(l.way, notifiers.Outcome{Message: m, Err: n.callByLine(calling, r)}) }
 }
 
 var errSpeechless = errors.New("the recordings cannot be read")

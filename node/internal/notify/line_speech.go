@@ -11,6 +11,7 @@ import (
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/phrases"
 	"hivemesh/node/internal/sipline"
+	"hivemesh/node/sheet"
 )
 
 // Voice is what the line needs of a phrases.Library.
@@ -19,6 +20,9 @@ type Voice interface {
 	Say(phrases.Call) []int16
 	SayWord(phrases.Word) []int16
 	LacksForCalls() error
+	SayWarning(t alerts.WarningTerms, toTownship bool) []int16
+	ForWarning(alerts.WarningTerms) [][]byte
+	LacksForWarning(alerts.WarningTerms) error
 }
 
 // wordsFor returns what the line tells a ladder's person: as much as bell.NoticeOf, and then the keys or the ending.
@@ -102,6 +106,9 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (s sipline.Speec
 	forHelp := n.cfg.OnCall(ctx, from, n.returnsCall(from) || n.lineTester.JustCalled(from)) != ""
 	if k, wave := n.calledAbout(from); k != (ladderKey{}) {
 		s = n.speechFor(k, wave, func() {})
+	}
+	if tried := n.cfg.Warnings.TriedAt(sheet.PlainPhone(from)); len(tried) > 0 && s.OnKey == nil { // an open alarm goes first
+		s = n.warningSpeech(tried[0], func() {})
 	}
 	if forHelp {
 		s.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), s.Say)

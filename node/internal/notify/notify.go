@@ -29,8 +29,10 @@ import (
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/share"
 	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/warning"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
+	"hivemesh/node/notifiers/speaker"
 )
 
 // Peer is what this package needs of the cluster. Its time is the county's: a box without a clock battery starts in 1970.
@@ -50,6 +52,7 @@ type Config struct {
 	Bell     *bell.Bell
 	Presence *presence.Tracker
 	Monitor  *monitor.Monitor
+	Warnings *warning.Room
 
 	// OpenModem opens the device of Settings.SMS; nil: it is a serial line.
 	OpenModem func(device string) (io.ReadWriteCloser, error)
@@ -76,6 +79,7 @@ type Notifier struct {
 	problems  []alerts.Text // in the files that the settings name
 	modem     *modem.Modem
 	line      *line
+	speaker   *speaker.Speaker
 	ways      []*way
 	saver     *saver
 
@@ -84,6 +88,7 @@ type Notifier struct {
 	budget          share.Budget
 	alarms          map[alerts.IncidentID]*alarm
 	ringing         []*ringing
+	tries           []*warningTry
 	firstTick       time.Time
 	strangersLogged bool
 
@@ -199,6 +204,7 @@ func (n *Notifier) Tick() {
 	n.cfg.Presence.SetTexting(n.worksLocked(api.BySMS) || n.worksLocked(api.ByWebhook))
 	n.cfg.Presence.SetCalling(n.worksLocked(byLine))
 	n.cfg.Presence.SetShortages(n.shortagesLocked())
+	n.cfg.Presence.SetWarningWays(n.warningWaysLocked())
 	open := n.alarmsLocked(now)
 	for _, a := range open {
 		a.told = n.toldOfAlikeLocked(a)
@@ -207,6 +213,7 @@ func (n *Notifier) Tick() {
 	}
 	n.standInLocked(now)
 	n.followUpLocked(open, now)
+	n.handTriesLocked()
 	n.hangUpLocked()
 	n.clearLinesLocked()
 	n.claimLocked(now)

@@ -8,6 +8,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/audience"
+	"hivemesh/node/internal/bell"
 )
 
 // Recipients that are not persons. The loudspeaker stands under the id of the station's kiosk.
@@ -92,10 +93,10 @@ func (n *Notifier) tellDutyNumberLocked(a *alarm, now time.Time) {
 	}
 	notice := n.bell.NoticeOf(a.Incident)
 	text, first := notice.Mark+all[0].Name+"联系不上派出所，调度台可能看不到："+notice.What+"。请派人处置。", a.Waves[0].Number
-	if !isLandline(n.numberOf(dutyNumber)) {
+	if !bell.IsLandline(n.numberOf(dutyNumber)) {
 		n.tellLocked(n.way(api.BySMS), a, dutyNumber, first, textAfter/2, now, text)
 	}
-	if urgent(a.Incident) || isLandline(n.numberOf(dutyNumber)) {
+	if urgent(a.Incident) || bell.IsLandline(n.numberOf(dutyNumber)) {
 		n.tellLocked(n.way(api.ByCall), a, dutyNumber, first, textAfter/2, now, spoken.Replace(text))
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"hivemesh/node/internal/presence"
 	"hivemesh/node/internal/roomtest"
 	"hivemesh/node/internal/roomtest/lower"
+	"hivemesh/node/internal/warning"
 	"hivemesh/node/notifiers/modem/modemsim"
 )
 
@@ -40,6 +41,7 @@ type post struct {
 	gateway  *gateway
 	bell     *bell.Bell
 	presence *presence.Tracker
+	warnings *warning.Room
 	notifier *Notifier
 	read     map[alerts.PersonID]int // how many texts a test has seen
 	rings    chan string             // calls that were passed on
@@ -77,10 +79,11 @@ func (p *post) start() error {
 	if p.notifier != nil {
 		_ = p.notifier.Close()
 	}
+	p.warnings = warning.New(warning.Config{Peer: p, Bell: p.bell, Presence: p.presence, LineLacks: p.gateway.LacksForWarning, Log: p.Monitor.Log()})
 	p.notifier = New(Config{
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
-		OpenLine:  p.gateway.open, Voice: p.gateway,
+		OpenLine:  p.gateway.open, Voice: p.gateway, Warnings: p.warnings,
 		OnText: func(context.Context, lifeline.Text) (string, error) { return "", nil },
 		OnCall: func(_ context.Context, number string, returned bool) string {
 			if !returned {
@@ -141,6 +144,7 @@ func (p *post) wait(d time.Duration) {
 		p.Commit()
 		synctest.Wait()
 		p.notifier.Tick()
+		p.warnings.Tick(p.notifier)
 	}
 	synctest.Wait()
 }

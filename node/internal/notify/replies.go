@@ -78,6 +78,9 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 	if n.operator.Take(t.From, t.Body) {
 		return nil
 	}
+	if taken, err := n.onWarningText(ctx, t.From, t.Body); taken || err != nil {
+		return err
+	}
 	number := sheet.PlainPhone(t.From)
 	latest := n.latestSummons(number)
 	_, _, answers := readReply(t.Body)
@@ -236,6 +239,9 @@ func (n *Notifier) onCall(ctx context.Context, from string) string {
 }
 
 func (n *Notifier) returnsCall(from string) bool {
+	if len(n.cfg.Warnings.TriedAt(sheet.PlainPhone(from))) > 0 {
+		return true
+	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return slices.ContainsFunc(n.calledLocked(from), func(l *ladder) bool { return time.Since(l.CalledAt) < returnedWithin })

@@ -12,13 +12,14 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/devices"
 	"hivemesh/node/internal/phrases"
+	"hivemesh/node/internal/warning"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 )
 
 const (
-	byLoudspeaker = "loudspeaker"
-	byLine        = "line"
+	byLoudspeaker = warning.ByLoudspeaker
+	byLine        = warning.ByLine
 	// validFor is how long the network tries to deliver a text: a phone that was off must not wake people with yesterday's fire.
 	validFor = 15 * time.Minute
 	// brokenFor is how long after a failure other stations are asked to send instead.
@@ -84,7 +85,7 @@ func (s sender) Notify(ctx context.Context, m notifiers.Message) error { return 
 
 func (n *Notifier) addWay(name string, ahead int, c notifiers.Notifier) *way {
 	w := &way{name: name, ahead: ahead}
-	w.queue = notifiers.RunYielding(c, n.log, func(m notifiers.Message) bool { return n.wanted(w, m) }, n.yields, func(_ string, o notifiers.Outcome) { n.done(w, o) })
+	w.queue = notifiers.RunYielding(warningsThrough{c, n, w}, n.log, func(m notifiers.Message) bool { return n.wanted(w, m) }, n.yields, func(_ string, o notifiers.Outcome) { n.done(w, o) })
 	n.ways = append(n.ways, w)
 	return w
 }
@@ -118,6 +119,7 @@ func (n *Notifier) openWays(c channels) {
 		}
 	}
 	if c.speaker != nil {
+		n.speaker = c.speaker
 		n.addWay(byLoudspeaker, 1, sender{byLoudspeaker, func(ctx context.Context, m notifiers.Message) error { return c.speaker.Play(ctx, n.phrases(m)...) }})
 	}
 }

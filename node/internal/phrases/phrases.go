@@ -97,14 +97,7 @@ func (l *Library) DirectoryChanged() {
 // For returns the WAV files that announce an alarm: its category, its village or else its township, and the closing phrase.
 // A missing one is left out. Without the category's it returns nil, because a place alone says nothing.
 func (l *Library) For(category string, place alerts.Place) [][]byte {
-	read := make(chan [][]byte, 1)
-	go func() { read <- l.choose(category, place) }() // ends when the disk answers
-	select {
-	case phrases := <-read:
-		return phrases
-	case <-time.After(readTimeout):
-		return nil
-	}
+	return withinTimeout(func() [][]byte { return l.choose(category, place) })
 }
 
 func (l *Library) choose(category string, place alerts.Place) (out [][]byte) {

@@ -60,10 +60,14 @@ func (l *Library) List() api.PhraseList {
 		case !l.cfg.Peer.Phrases().Has(r.SHA256):
 			v.State = api.PhraseNotHere
 		}
-		if p.callsOnly {
+		switch k := p.word.warningIndex(); {
+		case k >= 0:
+			v.Word, v.Needed = string(p.word), k < neededForWarnings
+			out.Warnings = append(out.Warnings, v)
+		case p.callsOnly:
 			v.Word, v.Needed = string(p.word), slices.Contains(neededWords, p.word)
 			out.Calls = append(out.Calls, v)
-		} else {
+		default:
 			out.Phrases = append(out.Phrases, v)
 		}
 	}

@@ -69,7 +69,7 @@ func script(r *alerts.Rules, t *alerts.Territory) (out []phrase) {
 			out = append(out, placePhrase(a))
 		}
 	}
-	for _, w := range allWords {
+	for _, w := range allWords() {
 		out = append(out, w.phrase())
 	}
 	return out

@@ -7,7 +7,7 @@ import (
 	"hivemesh/alerts"
 )
 
-// Word is a phrase that only telephone calls say.
+// Word is a phrase of telephone calls or of warnings.
 type Word string
 
 // No call is made without the first three.
@@ -24,8 +24,16 @@ const (
 
 var (
 	neededWords = []Word{Police, Keys, End}
-	allWords    = slices.Concat(neededWords, []Word{Drill, Support, SaidFine, Noted, HelpHeard})
+	callWords   = slices.Concat(neededWords, []Word{Drill, Support, SaidFine, Noted, HelpHeard})
 )
+
+func allWords() []Word {
+	all := slices.Clone(callWords)
+	for _, w := range warningWords {
+		all = append(all, w.word)
+	}
+	return all
+}
 
 // wordNames are the names on the admin's page. Changing a Chinese one makes every county record that word again.
 var wordNames = map[Word]alerts.Text{
@@ -46,7 +54,7 @@ func (w Word) ID() alerts.PhraseID {
 }
 
 func (w Word) phrase() phrase {
-	return phrase{id: w.ID(), name: "电话用语：" + wordNames[w].Zh, word: w, callsOnly: true}
+	return phrase{id: w.ID(), name: "电话用语：" + w.Name().Zh, word: w, callsOnly: !w.onLoudspeaker()}
 }
 
 // loadedWord is a word's recording, ready for a call.
@@ -62,7 +70,7 @@ func (l *Library) loadWords() {
 		return
 	}
 	was, now := *l.words.Load(), map[Word]loadedWord{}
-	for _, w := range allWords {
+	for _, w := range allWords() {
 		r, recorded := w.phrase().recording(l.cfg.Peer.Directory())
 		if !recorded {
 			continue

@@ -35,7 +35,17 @@ type bells struct {
 	calls     bool            // by a SIP line
 	listening map[uint32]bool // marks of those whose push app is connected
 	shortages []api.Shortage  // without their station
+	warns     WarningWays
 	at        time.Time
+}
+
+// WarningWays is what a station can do for a warning now. A budget is 0 while its way does not work.
+type WarningWays struct {
+	Lines      uint16 `cbor:"1,keyasint,omitempty"`
+	LineCalls  uint32 `cbor:"2,keyasint,omitempty"`
+	ModemCalls uint32 `cbor:"3,keyasint,omitempty"`
+	Texts      uint32 `cbor:"4,keyasint,omitempty"`
+	Platform   bool   `cbor:"5,keyasint,omitempty"` // the texts go by a webhook
 }
 
 // markOf stands for a person in four bytes, so that thousands fit one frame. Two of 5,000 share one in a third of a percent of
@@ -47,6 +57,7 @@ type bellsForm struct {
 	Listening []byte      `cbor:"2,keyasint,omitempty"` // marks, big-endian
 	Shortages [][2]string `cbor:"3,keyasint,omitempty"` // way and what
 	Calls     bool        `cbor:"4,keyasint,omitempty"`
+	Warns     WarningWays `cbor:"5,keyasint,omitzero"`
 }
 
 // bellTable has the bells of all stations that announce any. A station without any announces nothing.
@@ -66,7 +77,7 @@ func (t *bellTable) merge(from alerts.StationID, b []byte) error {
 	if err := wire.Tolerant.Unmarshal(b, &f); err != nil || len(f.Listening)%4 != 0 {
 		return fmt.Errorf("%w: bells", wire.ErrMalformed)
 	}
-	of := bells{texts: f.Texts, calls: f.Calls, listening: make(map[uint32]bool, len(f.Listening)/4), at: time.Now()}
+	of := bells{texts: f.Texts, calls: f.Calls, warns: f.Warns, listening: make(map[uint32]bool, len(f.Listening)/4), at: time.Now()}
 	for mark := range slices.Chunk(f.Listening, 4) {
 		of.listening[binary.BigEndian.Uint32(mark)] = true
 	}
@@ -88,11 +99,12 @@ func (t *bellTable) merge(from alerts.StationID, b []byte) error {
 func (t *bellTable) due(to []string) []byte {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	idle, since := !t.own.texts && !t.own.calls && len(t.own.listening)+len(t.own.shortages) == 0, time.Since(t.sentAt)
+	sends := t.own.texts || t.own.calls || t.own.warns != WarningWays{}
+	idle, since := !sends && len(t.own.listening)+len(t.own.shortages) == 0, time.Since(t.sentAt)
 	if idle && t.sent == nil || since < time.Duration(len(t.own.listening))*bellsPause {
 		return nil
 	}
-	f := bellsForm{Texts: t.own.texts, Calls: t.own.calls}
+	f := bellsForm{Texts: t.own.texts, Calls: t.own.calls, Warns: t.own.warns}
 	for _, s := range t.own.shortages {
 		f.Shortages = append(f.Shortages, [2]string{s.Way, s.What})
 	}
@@ -132,6 +144,22 @@ func (t *Tracker) SetCalling(yes bool) {
 	t.bells.mu.Lock()
 	defer t.bells.mu.Unlock()
 	t.bells.own.calls = yes
+}
+
+// SetWarningWays says what this station can do for a warning now.
+func (t *Tracker) SetWarningWays(w WarningWays) {
+	t.bells.mu.Lock()
+	defer t.bells.mu.Unlock()
+	t.bells.own.warns = w
+}
+
+// WarningWays returns those of this station and, if it is told of Senders, of the others that are alive.
+func (t *Tracker) WarningWays() map[alerts.StationID]WarningWays {
+	out := map[alerts.StationID]WarningWays{}
+	for station, b := range t.bells.current(t.self.Station, t.county.Alive) {
+		out[station] = b.warns
+	}
+	return out
 }
 
 // SetShortages says which of this station's budgets and shares run low or are used up.

@@ -84,6 +84,10 @@ func (p *Pusher) serveAnswer(w http.ResponseWriter, r *http.Request) {
 			InChinese("这个按钮已经失效。请打开巡防页面应答").Write(w)
 		return
 	}
+	if strings.HasPrefix(t.summons, ofWarning) {
+		p.serveWarningAnswer(w, r, t)
+		return
+	}
 	who := p.bell.Listener(t.person)
 	who.At = p.presence.Whereabouts().Of(t.person)
 	i, known := p.bell.View.Shown(t.incident)

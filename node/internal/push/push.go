@@ -18,6 +18,7 @@ import (
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/monitor"
 	"hivemesh/node/internal/presence"
+	"hivemesh/node/internal/warning"
 	"hivemesh/node/notifiers/ntfy"
 )
 
@@ -41,6 +42,7 @@ type Config struct {
 	Bell     *bell.Bell
 	Presence *presence.Tracker
 	Monitor  *monitor.Monitor
+	Warnings *warning.Room
 }
 
 // Pusher serves the subscribers of one station.
@@ -48,6 +50,7 @@ type Pusher struct {
 	peer     Peer
 	bell     *bell.Bell
 	presence *presence.Tracker
+	warnings *warning.Room
 	server   *ntfy.Server
 	secret   []byte
 
@@ -83,7 +86,7 @@ func New(cfg Config) *Pusher {
 	p := &Pusher{
 		peer: cfg.Peer, bell: cfg.Bell, presence: cfg.Presence, subscribers: map[ntfy.Key]*subscriber{}, recent: map[alerts.IncidentID]*incident{},
 		tests: map[alerts.PersonID]*testRing{}, changed: map[alerts.IncidentID]bool{}, wake: make(chan struct{}, 1), stop: make(chan struct{}),
-		secret: cfg.Secret,
+		secret: cfg.Secret, warnings: cfg.Warnings,
 	}
 	p.server = ntfy.NewServer(source{p})
 	p.peer.HandleTopic(testTopic, p.receiveTest)
@@ -106,7 +109,8 @@ func (p *Pusher) Start() {
 	}
 	p.running.Go(p.run)
 	requests := &requester{bell: p.bell, server: p.server, phones: map[ntfy.Key]*phone{}}
-	p.running.Go(func() { requests.run(p.stop) })
+	p.running.Go(func() { p.everyRefresh(func() { requests.push(p.bell.Now()) }) })
+	p.running.Go(func() { p.everyRefresh(p.pushWarnings) })
 }
 
 // Close ends all subscriptions.
@@ -161,6 +165,19 @@ func (p *Pusher) run() {
 				p.pushChanged() // a new alarm does not wait for the old ones
 				p.push(in)
 			}
+		}
+	}
+}
+
+func (p *Pusher) everyRefresh(do func()) {
+	refresh := time.NewTicker(refreshEvery)
+	defer refresh.Stop()
+	for {
+		select {
+		case <-p.stop:
+			return
+		case <-refresh.C:
+			do()
 		}
 	}
 }

@@ -21,6 +21,7 @@ import (
 	"hivemesh/node/internal/roomtest"
 	"hivemesh/node/internal/roomtest/lower"
 	"hivemesh/node/internal/tokens"
+	"hivemesh/node/internal/warning"
 	"hivemesh/node/notifiers/ntfy"
 )
 
@@ -52,13 +53,14 @@ func atThePost(t *testing.T, f func(*post)) {
 
 func (p *post) startPusher() *Pusher {
 	metrics := monitor.New(roomtest.Post, zap.NewNop())
+	tracker := presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: metrics})
+	b := bell.New(bell.Config{
+		Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
+		PagesOf: func(alerts.StationID) string { return pages },
+	})
 	pusher := New(Config{
-		Secret: tokens.Secret(p.Identity, "buttons"), Peer: p, Monitor: metrics,
-		Presence: presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: metrics}),
-		Bell: bell.New(bell.Config{
-			Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
-			PagesOf: func(alerts.StationID) string { return pages },
-		}),
+		Secret: tokens.Secret(p.Identity, "buttons"), Peer: p, Monitor: metrics, Presence: tracker, Bell: b,
+		Warnings: warning.New(warning.Config{Peer: p, Bell: b, Presence: tracker}),
 	})
 	pusher.Start()
 	p.t.Cleanup(func() { pusher.Close() })

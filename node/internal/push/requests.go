@@ -47,19 +47,6 @@ type pushedRequest struct {
 	since time.Time
 }
 
-func (r *requester) run(stop <-chan struct{}) {
-	refresh := time.NewTicker(refreshEvery)
-	defer refresh.Stop()
-	for {
-		select {
-		case <-stop:
-			return
-		case <-refresh.C:
-			r.push(r.bell.Now())
-		}
-	}
-}
-
 // push offers every connected app what is current. Its stream and the app itself drop the ids that they have had.
 func (r *requester) push(now time.Time) {
 	r.forget(now)

@@ -24,3 +24,12 @@ func (h *Hub) sendConfigLocked() {
 		h.offerAlarmsLocked(s)
 	}
 }
+
+// sendWarningsLocked has every page ask for its warnings.
+func (h *Hub) sendWarningsLocked() {
+	it := newItem("warnings", api.WarningsFrame{Type: "warnings"})
+	it.f.topic = "warnings"
+	for _, s := range h.sockets {
+		s.push(it)
+	}
+}

@@ -244,6 +244,8 @@ func (h *Hub) handleChangeLocked(c change) {
 		h.sendReceiptsLocked(c.ReceiptsOf, c.Wave, c.Counts)
 	case c.DeliveryOf != "":
 		h.sendDeliveryLocked(c.DeliveryOf, c.Delivery)
+	case c.Warnings:
+		h.sendWarningsLocked()
 	case c.ConfigChanged:
 		h.sendConfigLocked()
 	case c.Stations:

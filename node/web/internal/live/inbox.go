@@ -111,6 +111,8 @@ func (b *inbox) put(c api.Change) {
 		b.counts.put("c"+strconv.Itoa(c.Wave)+"/"+string(c.ReceiptsOf), change{Change: c})
 	case c.DeliveryOf != "":
 		b.counts.put("r"+string(c.DeliveryOf), change{Change: c})
+	case c.Warnings:
+		b.others.put("w", change{Change: c})
 	case c.ConfigChanged:
 		b.others.put("p", change{Change: c})
 	case c.Stations:

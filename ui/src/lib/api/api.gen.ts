@@ -1035,6 +1035,7 @@ export type ServerFrame =
   | PositionsFrame
   | BoardFrame
   | ConfigFrame
+  | WarningsFrame
   | StationsFrame
   | NewDeviceFrame
   | ErrorFrame
@@ -4046,6 +4047,29 @@ export interface DueView {
   task: 'wish' | 'appointment' | 'visit' | 'step' | 'due' | 'department' | 'close' | 'verify' | 'follow_up';
   until?: string;
 }
+export interface DutyVillage {
+  /**
+   * how many households GET /v1/warnings/{id}/doors lists
+   */
+  doors?: number;
+  id: string;
+  name: string;
+  numbers?: WarningNumbers;
+}
+export interface WarningNumbers {
+  at: string;
+  /**
+   * the name of who gave them
+   */
+  by?: string;
+  moved: number;
+  need_help: number;
+  /**
+   * not on the record yet, as at a box that is cut off
+   */
+  provisional?: boolean;
+  to_move: number;
+}
 export interface EndAccessRequest {
   /**
    * end only this device
@@ -6737,6 +6761,10 @@ export interface PhraseList {
    * maximum length of a recording
    */
   seconds: number;
+  /**
+   * the words of warnings, for lines and loudspeakers
+   */
+  warnings?: PhraseView[];
 }
 export interface PhraseView {
   id: string;
@@ -6745,7 +6773,7 @@ export interface PhraseView {
    */
   name: string;
   /**
-   * no telephone line is used without it
+   * no telephone line is used without it; for a word of warnings, not for those that need it
    */
   needed?: boolean;
   part: 'category' | 'place' | 'closing';
@@ -6764,7 +6792,34 @@ export interface PhraseView {
   /**
    * which of the calls' own phrases this is; it then names no category, although its part says so
    */
-  word?: 'police' | 'keys' | 'end' | 'drill' | 'support' | 'said_fine' | 'noted' | 'help_heard';
+  word?:
+    | 'police'
+    | 'keys'
+    | 'end'
+    | 'drill'
+    | 'support'
+    | 'said_fine'
+    | 'noted'
+    | 'help_heard'
+    | 'warning_keys'
+    | 'warning_move'
+    | 'warning_silent'
+    | 'warning_noted'
+    | 'warning_red'
+    | 'warning_orange'
+    | 'warning_yellow'
+    | 'warning_blue'
+    | 'warning_flood'
+    | 'warning_flash_flood'
+    | 'warning_rainstorm'
+    | 'warning_landslide'
+    | 'warning_typhoon'
+    | 'warning_gale'
+    | 'warning_snow'
+    | 'warning_cold'
+    | 'warning_heat'
+    | 'warning_forest_fire'
+    | 'warning_other';
 }
 export interface PlaceStationRequest {
   cell: string;
@@ -7541,6 +7596,9 @@ export interface WithdrawnFrame {
   incident: string;
   type: 'withdrawn';
 }
+export interface WarningsFrame {
+  type: 'warnings';
+}
 export interface StationsFrame {
   stations: StationView[];
   type: 'stations';
@@ -8148,6 +8206,287 @@ export interface WalkedReceipt {
    * when this changes, the station may have lost what you sent before: send it all again
    */
   kept_in: string;
+}
+export interface WarningAnswer {
+  at: string;
+  /**
+   * the name of the person; with desk, of who was at the desk
+   */
+  by: string;
+  /**
+   * desk: noted by hand
+   */
+  way: 'page' | 'push' | 'sms' | 'call' | 'desk';
+}
+export interface WarningAnswerRequest {
+  /**
+   * the first two are a person's own, for all his villages; the others a desk's, for one
+   */
+  answer: 'got_it' | 'away' | 'reached' | 'sent_to_door';
+  /**
+   * the version that the person saw
+   */
+  version: number;
+  /**
+   * with a desk's answer
+   */
+  village?: string;
+}
+export interface WarningDoor {
+  address: string;
+  id: string;
+  name: string;
+  phone: string;
+}
+export interface WarningDoors {
+  doors: WarningDoor[];
+}
+export interface WarningDraft {
+  /**
+   * of a change: every village answers anew. Another hazard, a higher level and a new order to move always ask that
+   */
+  ask_again?: boolean;
+  /**
+   * client-generated id; a retry with the same id sends no second warning
+   */
+  id?: string;
+  terms: WarningTerms;
+  /**
+   * of a change: the version that the desk saw
+   */
+  version?: number;
+}
+export interface WarningTerms {
+  /**
+   * what to do; at most 200 characters
+   */
+  advice: string;
+  /**
+   * text and call as for red, whatever the level
+   */
+  calls?: boolean;
+  drill?: boolean;
+  hazard:
+    | 'flood'
+    | 'flash_flood'
+    | 'rainstorm'
+    | 'landslide'
+    | 'typhoon'
+    | 'gale'
+    | 'snow'
+    | 'cold'
+    | 'heat'
+    | 'forest_fire'
+    | 'other';
+  /**
+   * the authority that issued it; at most 40 characters
+   */
+  issuer: string;
+  level: 'blue' | 'yellow' | 'orange' | 'red';
+  /**
+   * people must move, and villages report three numbers
+   */
+  move?: boolean;
+  /**
+   * Unix time in seconds at which it expires
+   */
+  until: number;
+  /**
+   * ids of GET /v1/warnings/villages
+   */
+  villages?: string[];
+}
+export interface WarningDuty {
+  /**
+   * absent: he has yet to answer
+   */
+  answer?: 'got_it' | 'away';
+  /**
+   * for a township's person: the names of its villages that have not answered
+   */
+  silent?: string[];
+  township?: WarningPerson;
+  /**
+   * those for which he is responsible
+   */
+  villages?: DutyVillage[];
+}
+export interface WarningPerson {
+  answer?: 'got_it' | 'away';
+  /**
+   * how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it
+   */
+  last?:
+    'begun' | 'sent' | 'no_answer' | 'busy' | 'no_key' | 'wrong_number' | 'failed' | 'put_off' | 'no_way' | 'resting';
+  last_at?: string;
+  name: string;
+  phone?: string;
+  /**
+   * village_cadre or grid_leader; of a township, township_centre or dispatcher
+   */
+  role: string;
+  /**
+   * by the warning's strongest way, since the desk last had them called again
+   */
+  tries?: number;
+}
+export interface WarningForecast {
+  /**
+   * of a change: every village answers anew
+   */
+  asks_again?: boolean;
+  lacks?: Text;
+  /**
+   * SIP lines that work now
+   */
+  lines: number;
+  /**
+   * stations whose modem or text platform would take part
+   */
+  modems: number;
+  /**
+   * villages with nobody to call
+   */
+  nobody?: WarningVillage[];
+  /**
+   * who would be called by name
+   */
+  people: number;
+  /**
+   * until everybody within the budget has had a first text or call
+   */
+  seconds: number;
+  /**
+   * people whom the strongest way will not reach
+   */
+  unreached?: WarningMiss[];
+  /**
+   * that would be asked to answer
+   */
+  villages: number;
+  /**
+   * the strongest way: page is page and push, sms adds a text, call adds both
+   */
+  way: 'page' | 'sms' | 'call';
+}
+export interface WarningVillage {
+  id: string;
+  name: string;
+  place?: Point;
+  township?: string;
+}
+export interface WarningMiss {
+  name: string;
+  /**
+   * its name
+   */
+  village: string;
+  why: 'no_number' | 'no_way' | 'budget' | 'resting';
+}
+export interface WarningList {
+  /**
+   * the asker is at a desk that may pass warnings on
+   */
+  may_send?: boolean;
+  /**
+   * for desks and admins: stations whose release is too old. No new warning can be sent while there are any
+   */
+  older?: string[];
+  /**
+   * open ones first, the gravest first. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
+   */
+  warnings: WarningView[];
+}
+export interface WarningView {
+  /**
+   * the version since which answers count; a page rings again when it grows
+   */
+  asked: number;
+  /**
+   * when its latest version was made
+   */
+  changed_at: string;
+  id: string;
+  issued_at: string;
+  /**
+   * it is open, and all its villages are in this desk's area
+   */
+  may_change?: boolean;
+  mine?: WarningDuty;
+  /**
+   * this version is not on the record yet
+   */
+  provisional?: boolean;
+  state: 'open' | 'ended' | 'expired';
+  tally?: WarningTally;
+  terms: WarningTerms;
+  version: number;
+}
+export interface WarningTally {
+  answered: number;
+  calling: number;
+  nobody: number;
+  silent: number;
+  townships: number;
+  villages: number;
+}
+export interface WarningNumbersRequest {
+  moved: number;
+  need_help: number;
+  to_move: number;
+  village: string;
+}
+export interface WarningRoll {
+  /**
+   * silent, nobody, calling, answered; within a state by township, never by speed
+   */
+  rows: WarningRow[];
+  total?: WarningTotal;
+  warning: WarningView;
+}
+export interface WarningRow {
+  answer?: WarningAnswer;
+  box: 'none' | 'up' | 'cut_off';
+  /**
+   * its loudspeaker has said the warning
+   */
+  loudspeaker?: boolean;
+  numbers?: WarningNumbers;
+  /**
+   * in the order in which they are called
+   */
+  people?: WarningPerson[];
+  ring?: WarningPerson;
+  /**
+   * when a desk noted that somebody was sent
+   */
+  sent_to_door?: string;
+  /**
+   * silent: after all tries. nobody: there is nobody to call
+   */
+  state: 'silent' | 'nobody' | 'calling' | 'answered';
+  village: WarningVillage;
+}
+export interface WarningTotal {
+  moved: number;
+  need_help: number;
+  newest: string;
+  oldest: string;
+  to_move: number;
+  villages: number;
+}
+export interface WarningStep {
+  /**
+   * call_again starts the tries anew for the villages that have not answered
+   */
+  step: 'call_again' | 'end';
+  /**
+   * the version that the desk saw
+   */
+  version: number;
+}
+export interface WarningVillages {
+  villages: WarningVillage[];
 }
 export interface WithdrawalRequest {
   /**

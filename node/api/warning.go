@@ -1,0 +1,184 @@
+package api
+
+import (
+	"time"
+
+	"hivemesh/alerts"
+)
+
+// WarningList is the answer of GET /v1/warnings.
+type WarningList struct {
+	Warnings []WarningView      `json:"warnings" doc:"open ones first, the gravest first. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end"`
+	MaySend  bool               `json:"may_send,omitempty" doc:"the asker is at a desk that may pass warnings on"`
+	Older    []alerts.StationID `json:"older,omitempty" doc:"for desks and admins: stations whose release is too old. No new warning can be sent while there are any"`
+}
+
+// WarningView is a warning as one person sees it.
+type WarningView struct {
+	ID          string              `json:"id"`
+	Version     uint64              `json:"version"`
+	Asked       uint64              `json:"asked" doc:"the version since which answers count; a page rings again when it grows"`
+	Terms       alerts.WarningTerms `json:"terms" doc:"without villages; the roll has them"`
+	State       string              `json:"state" enum:"open,ended,expired"`
+	IssuedAt    time.Time           `json:"issued_at"`
+	ChangedAt   time.Time           `json:"changed_at" doc:"when its latest version was made"`
+	Provisional bool                `json:"provisional,omitempty" doc:"this version is not on the record yet"`
+	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks: the villages of their area"`
+	MayChange   bool                `json:"may_change,omitempty" doc:"it is open, and all its villages are in this desk's area"`
+	Mine        *WarningDuty        `json:"mine,omitempty" doc:"for somebody who is called by name"`
+}
+
+// WarningTally counts villages. Each is in one of the four states.
+type WarningTally struct {
+	Townships int `json:"townships"`
+	Villages  int `json:"villages"`
+	Silent    int `json:"silent"`
+	Nobody    int `json:"nobody"`
+	Calling   int `json:"calling"`
+	Answered  int `json:"answered"`
+}
+
+// WarningDuty is what a warning asks of one person.
+type WarningDuty struct {
+	Answer   string         `json:"answer,omitempty" enum:"got_it,away" doc:"absent: he has yet to answer"`
+	Villages []DutyVillage  `json:"villages,omitempty" doc:"those for which he is responsible"`
+	Silent   []string       `json:"silent,omitempty" doc:"for a township's person: the names of its villages that have not answered"`
+	Township *WarningPerson `json:"township,omitempty" doc:"whom to ring at the township; absent where this station does not hold the number"`
+}
+
+// DutyVillage is a village of a responsible person.
+type DutyVillage struct {
+	ID      string          `json:"id"`
+	Name    string          `json:"name"`
+	Numbers *WarningNumbers `json:"numbers,omitempty"`
+	Doors   int             `json:"doors,omitempty" doc:"how many households GET /v1/warnings/{id}/doors lists"`
+}
+
+// WarningNumbers is a village's latest three numbers.
+type WarningNumbers struct {
+	ToMove      int       `json:"to_move"`
+	Moved       int       `json:"moved"`
+	NeedHelp    int       `json:"need_help"`
+	At          time.Time `json:"at"`
+	By          string    `json:"by,omitempty" doc:"the name of who gave them"`
+	Provisional bool      `json:"provisional,omitempty" doc:"not on the record yet, as at a box that is cut off"`
+}
+
+// WarningRoll is the answer of GET /v1/warnings/{id}/roll: the villages of the asker's area.
+type WarningRoll struct {
+	Warning WarningView   `json:"warning"`
+	Rows    []WarningRow  `json:"rows" doc:"silent, nobody, calling, answered; within a state by township, never by speed"`
+	Total   *WarningTotal `json:"total,omitempty" doc:"absent: no village has given numbers"`
+}
+
+// WarningTotal adds up the villages that have given numbers.
+type WarningTotal struct {
+	Villages int       `json:"villages"`
+	ToMove   int       `json:"to_move"`
+	Moved    int       `json:"moved"`
+	NeedHelp int       `json:"need_help"`
+	Oldest   time.Time `json:"oldest"`
+	Newest   time.Time `json:"newest"`
+}
+
+// WarningVillage is a village that can be warned.
+type WarningVillage struct {
+	ID       string        `json:"id"`
+	Name     string        `json:"name"`
+	Township string        `json:"township,omitempty"`
+	Place    *alerts.Point `json:"place,omitempty"`
+}
+
+// WarningRow is one village on the roll.
+type WarningRow struct {
+	Village     WarningVillage  `json:"village"`
+	State       string          `json:"state" enum:"silent,nobody,calling,answered" doc:"silent: after all tries. nobody: there is nobody to call"`
+	Box         string          `json:"box" enum:"none,up,cut_off"`
+	Answer      *WarningAnswer  `json:"answer,omitempty"`
+	SentToDoor  time.Time       `json:"sent_to_door,omitzero" doc:"when a desk noted that somebody was sent"`
+	Loudspeaker bool            `json:"loudspeaker,omitempty" doc:"its loudspeaker has said the warning"`
+	People      []WarningPerson `json:"people,omitempty" doc:"in the order in which they are called"`
+	Ring        *WarningPerson  `json:"ring,omitempty" doc:"whom to ring by hand: who answered, else the most promising of the village, else somebody of the township"`
+	Numbers     *WarningNumbers `json:"numbers,omitempty"`
+}
+
+// WarningAnswer is the answer that counts for a village.
+type WarningAnswer struct {
+	By  string    `json:"by" doc:"the name of the person; with desk, of who was at the desk"`
+	Way string    `json:"way" enum:"page,push,sms,call,desk" doc:"desk: noted by hand"`
+	At  time.Time `json:"at"`
+}
+
+// WarningPerson is somebody who is called for a warning.
+type WarningPerson struct {
+	Name   string      `json:"name"`
+	Phone  string      `json:"phone,omitempty"`
+	Role   alerts.Role `json:"role" doc:"village_cadre or grid_leader; of a township, township_centre or dispatcher"`
+	Answer string      `json:"answer,omitempty" enum:"got_it,away"`
+	Tries  int         `json:"tries,omitempty" doc:"by the warning's strongest way, since the desk last had them called again"`
+	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting" doc:"how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it"`
+	LastAt time.Time   `json:"last_at,omitzero"`
+}
+
+// WarningDraft is the body of POST /v1/warnings, of POST /v1/warnings/{id} and of the forecast.
+type WarningDraft struct {
+	ID       string              `json:"id,omitempty" pattern:"^[A-Za-z0-9._:-]{1,64}$" doc:"client-generated id; a retry with the same id sends no second warning"`
+	Version  uint64              `json:"version,omitempty" doc:"of a change: the version that the desk saw"`
+	Terms    alerts.WarningTerms `json:"terms" doc:"a change keeps every village, and whether it is a drill"`
+	AskAgain bool                `json:"ask_again,omitempty" doc:"of a change: every village answers anew. Another hazard, a higher level and a new order to move always ask that"`
+}
+
+// WarningStep is the body of POST /v1/warnings/{id}/steps.
+type WarningStep struct {
+	Version uint64 `json:"version" doc:"the version that the desk saw"`
+	Step    string `json:"step" enum:"call_again,end" doc:"call_again starts the tries anew for the villages that have not answered"`
+}
+
+// WarningForecast says what a draft would do.
+type WarningForecast struct {
+	Villages  int              `json:"villages" doc:"that would be asked to answer"`
+	People    int              `json:"people" doc:"who would be called by name"`
+	Way       string           `json:"way" enum:"page,sms,call" doc:"the strongest way: page is page and push, sms adds a text, call adds both"`
+	AsksAgain bool             `json:"asks_again,omitempty" doc:"of a change: every village answers anew"`
+	Lines     int              `json:"lines" doc:"SIP lines that work now"`
+	Modems    int              `json:"modems" doc:"stations whose modem or text platform would take part"`
+	Seconds   int              `json:"seconds" doc:"until everybody within the budget has had a first text or call"`
+	Nobody    []WarningVillage `json:"nobody,omitempty" doc:"villages with nobody to call"`
+	Unreached []WarningMiss    `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
+	Lacks     *alerts.Text     `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`
+}
+
+// WarningMiss is somebody who gets only page and push, or nothing.
+type WarningMiss struct {
+	Name    string `json:"name"`
+	Village string `json:"village" doc:"its name"`
+	Why     string `json:"why" enum:"no_number,no_way,budget,resting"`
+}
+
+// WarningAnswerRequest is the body of POST /v1/warnings/{id}/answers.
+type WarningAnswerRequest struct {
+	Version uint64 `json:"version" doc:"the version that the person saw"`
+	Answer  string `json:"answer" enum:"got_it,away,reached,sent_to_door" doc:"the first two are a person's own, for all his villages; the others a desk's, for one"`
+	Village string `json:"village,omitempty" doc:"with a desk's answer"`
+}
+
+// WarningNumbersRequest is the body of POST /v1/warnings/{id}/numbers.
+type WarningNumbersRequest struct {
+	Village  string `json:"village"`
+	ToMove   int    `json:"to_move"`
+	Moved    int    `json:"moved"`
+	NeedHelp int    `json:"need_help"`
+}
+
+// WarningDoor is a lifeline household to knock at.
+type WarningDoor struct {
+	ID      alerts.PersonID `json:"id"`
+	Name    string          `json:"name"`
+	Address string          `json:"address"`
+	Phone   string          `json:"phone"`
+}
+
+// WarningsFrame says that a warning was sent, changed or ended. A page then asks GET /v1/warnings.
+type WarningsFrame struct {
+	Type string `json:"type" enum:"warnings"`
+}

@@ -1,0 +1,207 @@
+package warning
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// Everybody is shown, pushed and texted a warning at once. Calls go to a village's first person, to him again, and then to the
+// others. The township is tried when the village is silent. Once it has answered, those who have not are called once.
+
+const (
+	// nextAfter is how long after an unanswered call the next person waits for the first one's second, which may find no line.
+	nextAfter = 2 * time.Minute
+	// overdueAfter is how long a second call waits for first calls to villages that have answered.
+	overdueAfter = 5 * time.Minute
+	// lostAfter is how long another station may take to say how a try went.
+	lostAfter = 2 * time.Minute
+	// loudspeakerAgain lies between two announcements in a village that has not answered.
+	loudspeakerAgain = 5 * time.Minute
+)
+
+// againAfter is the wait between two tries of one person, by way.
+var againAfter = map[string]time.Duration{
+	api.ByCall: time.Minute, api.BySMS: 5 * time.Minute, byPage: 10 * time.Minute, ByLoudspeaker: loudspeakerAgain,
+}
+
+// urgency orders the tries that wait for a line.
+type urgency int
+
+const (
+	inPlaceOfAway urgency = iota
+	firstOfVillage
+	nextOfVillage
+	overdue
+	courtesy // the village has answered
+	again
+)
+
+// due is a try that should be made now.
+type due struct {
+	tryKey
+	who         *person // nil: a loudspeaker
+	number      int
+	urgency     urgency
+	village     int  // its place in the warning
+	forTownship bool // he is told of silent villages
+	lackedWay   bool // the try before found no way
+}
+
+// ladder finds the tries that are due.
+type ladder struct {
+	roll
+	// age returns how long this station has known a try as it is now.
+	age func(tryKey, try) time.Duration
+	// lost reports whether a try that has begun will never end.
+	lost func(tryKey, try) bool
+
+	out  []due
+	seen map[tryKey]bool
+}
+
+// dueTries returns the most urgent first.
+func (l *ladder) dueTries(now time.Time) []due {
+	l.seen = map[tryKey]bool{}
+	entries := l.entries()
+	for k, e := range entries {
+		switch {
+		case l.open(now):
+			l.climb(k, e)
+		case l.Ended:
+			l.tellEnd(k, slices.Concat(e.people, l.plan.townships[e.Township]))
+		}
+	}
+	slices.SortStableFunc(l.out, func(a, b due) int { return cmp.Compare(a.urgency, b.urgency) })
+	return l.out
+}
+
+func (l *ladder) climb(k int, e entry) {
+	way, first := wayOf(l.Terms), true
+	next, othersDue := firstOfVillage, true
+	for _, p := range e.people {
+		answer := l.answerOf(p.id, e.id)
+		if answer == away {
+			next = inPlaceOfAway
+		}
+		if answer != "" || !p.reachable(way) {
+			continue
+		}
+		switch {
+		case e.state == answered:
+			l.once(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: courtesy})
+		case othersDue || way != api.ByCall:
+			l.repeated(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: next})
+		}
+		if way == api.ByCall && p.reachable(api.BySMS) {
+			l.once(due{tryKey: tryKey{p.id, api.BySMS}, who: p, village: k, urgency: next})
+		}
+		if first {
+			first, next, othersDue = false, nextOfVillage, l.hadHisTurn(p)
+		}
+	}
+	l.callTownship(k, e)
+	l.announce(k, e)
+}
+
+// hadHisTurn reports whether a village's first person has been called enough for the others to be called too.
+func (l *ladder) hadHisTurn(p *person) bool {
+	h := l.history(p.id, api.ByCall)
+	if h.made > 1 || h.usedUp() || h.last.result.lacksWay() {
+		return true
+	}
+	tries := l.tries[tryKey{p.id, api.ByCall}]
+	k := slices.IndexFunc(tries, func(t try) bool { return t.result.counts() })
+	return k >= 0 && l.age(tryKey{p.id, api.ByCall}, tries[k]) >= nextAfter
+}
+
+func (l *ladder) callTownship(k int, e entry) {
+	if !e.needsTownship() {
+		return
+	}
+	way := wayOf(l.Terms)
+	for _, p := range l.plan.townships[e.Township] {
+		if l.answerOf(p.id, "") != "" || has(e.people, p.id) {
+			continue
+		}
+		if p.reachable(way) {
+			l.repeated(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: overdue, forTownship: true})
+		}
+		if way == api.ByCall && p.reachable(api.BySMS) {
+			l.once(due{tryKey: tryKey{p.id, api.BySMS}, who: p, village: k, urgency: overdue, forTownship: true})
+		}
+	}
+}
+
+// announce has the village's loudspeakers say a red warning: once, and again while the village has not answered.
+func (l *ladder) announce(k int, e entry) {
+	if l.Terms.Level != "red" || l.Terms.Drill {
+		return
+	}
+	for _, s := range e.stations {
+		d := due{tryKey: tryKey{api.KioskPerson(s), ByLoudspeaker}, village: k}
+		if e.state == answered {
+			l.once(d)
+		} else {
+			l.repeated(d)
+		}
+	}
+}
+
+func (l *ladder) tellEnd(k int, people []*person) {
+	for _, p := range people {
+		if l.texted[p.id] && p.reachable(api.BySMS) {
+			l.once(due{tryKey: tryKey{p.id, byEnd}, who: p, village: k})
+		}
+	}
+}
+
+func (l *ladder) once(d due) {
+	if !l.wasTried(d.person, d.way) {
+		l.repeated(d)
+	}
+}
+
+// repeated adds a try unless the one before is under way, has only just ended, or was the last.
+func (l *ladder) repeated(d due) {
+	h := l.history(d.person, d.way)
+	if l.seen[d.tryKey] || h.usedUp() {
+		return
+	}
+	waited := l.age(d.tryKey, h.last)
+	underWay := h.last.number > 0 && h.last.result == begun && !l.lost(d.tryKey, h.last)
+	if underWay || h.last.result.counts() && waited < againAfter[d.way] {
+		return
+	}
+	if h.made > 0 && !d.forTownship {
+		d.urgency = again
+		if waited >= overdueAfter {
+			d.urgency = overdue
+		}
+	}
+	d.number, d.lackedWay = h.last.number+1, h.last.result.lacksWay()
+	l.seen[d.tryKey], l.out = true, append(l.out, d)
+}
+
+// stillWanted reports whether a try that has waited for its way is worth making.
+func (r roll) stillWanted(t Try, now time.Time) bool {
+	key := keyOf(t.Person, t.Way)
+	if t.round != r.Round || r.history(key.person, key.way).last.number > t.Number {
+		return false
+	}
+	if t.Way == byEnd || t.Way == ByLoudspeaker {
+		return t.Way == byEnd || r.open(now)
+	}
+	d, called := r.dutyOf(t.Person, r.entries())
+	return r.open(now) && called && d.answer == ""
+}
+
+func loudspeakerHasSaid(b *book, stations []alerts.StationID) bool {
+	return slices.ContainsFunc(stations, func(s alerts.StationID) bool {
+		key := tryKey{api.KioskPerson(s), ByLoudspeaker}
+		return b.earlier[key] || slices.ContainsFunc(b.tries[key], func(t try) bool { return t.result == Sent })
+	})
+}

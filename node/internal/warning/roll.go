@@ -1,0 +1,133 @@
+package warning
+
+import (
+	"cmp"
+	"slices"
+
+	"hivemesh/alerts"
+)
+
+// maxTries is how often a person is tried before he is left to the desk.
+const maxTries = 3
+
+// The states of a village, in the order of the roll.
+const (
+	silent   = "silent"
+	nobody   = "nobody"
+	calling  = "calling"
+	answered = "answered"
+)
+
+var states = []string{silent, nobody, calling, answered}
+
+// roll is a warning with the county's villages and people.
+type roll struct {
+	*book
+	plan *plan
+}
+
+// entry is one village on a roll.
+type entry struct {
+	*village
+	id     string // by which the warning names it
+	state  string
+	answer said
+}
+
+// entries returns the warning's villages in its order.
+func (r roll) entries() []entry {
+	first := map[string]said{} // also of people who have left since
+	for key, s := range r.said {
+		had, ok := first[key.village]
+		if s.answer == gotIt && (!ok || cmp.Or(s.at.Compare(had.at), cmp.Compare(s.by, had.by)) < 0) {
+			first[key.village] = s
+		}
+	}
+	out := make([]entry, len(r.Terms.Villages))
+	for k, id := range r.Terms.Villages {
+		e := entry{village: r.plan.village(id), id: id, answer: cmp.Or(first[id], r.byHand[id])}
+		e.state = r.stateOf(e)
+		out[k] = e
+	}
+	return out
+}
+
+func (r roll) stateOf(e entry) string {
+	way := wayOf(r.Terms)
+	switch {
+	case e.answer.answer != "":
+		return answered
+	case !slices.ContainsFunc(e.people, func(p *person) bool { return p.reachable(way) }):
+		return nobody
+	case slices.ContainsFunc(e.people, func(p *person) bool { return r.mayYetAnswer(p, e.id) }):
+		return calling
+	}
+	return silent
+}
+
+// mayYetAnswer reports whether a person has tries to come, or one that has not ended.
+func (r roll) mayYetAnswer(p *person, village string) bool {
+	way := wayOf(r.Terms)
+	h := r.history(p.id, way)
+	return p.reachable(way) && r.answerOf(p.id, village) == "" && !h.usedUp() && !h.last.result.lacksWay()
+}
+
+func (b *book) answerOf(who alerts.PersonID, village string) string {
+	return b.said[answerKey{who, village}].answer
+}
+
+// history is a person's tries by one way in this round.
+type history struct {
+	made int // those that count
+	last try // number 0: there is none
+}
+
+func (b *book) history(who alerts.PersonID, way string) (h history) {
+	for _, t := range b.tries[tryKey{who, way}] {
+		if t.result.counts() {
+			h.made++
+		}
+		h.last = t
+	}
+	return h
+}
+
+func (h history) usedUp() bool { return h.made >= maxTries || h.last.result == WrongNumber }
+
+// wasTried reports whether a way has tried a person since everybody was asked.
+func (b *book) wasTried(who alerts.PersonID, way string) bool {
+	return b.history(who, way).made > 0 || b.earlier[tryKey{who, way}]
+}
+
+// needsTownship reports whether the village is past its own people.
+func (e entry) needsTownship() bool { return e.state == silent || e.state == nobody }
+
+// duty is what a warning asks of one person.
+type duty struct {
+	own    []entry // the villages for which he is responsible
+	silent []entry // those of his township that need it
+	answer string
+}
+
+// dutyOf returns false for somebody whom the warning does not call.
+func (r roll) dutyOf(who alerts.PersonID, entries []entry) (d duty, called bool) {
+	if r.plan.people[who] == nil {
+		return d, false
+	}
+	var answers []string
+	for _, e := range entries {
+		if has(e.people, who) {
+			d.own, answers = append(d.own, e), append(answers, r.answerOf(who, e.id))
+		} else if e.needsTownship() && has(r.plan.townships[e.Township], who) {
+			d.silent = append(d.silent, e)
+		}
+	}
+	if len(d.silent) > 0 && len(d.own) == 0 {
+		answers = []string{r.answerOf(who, "")}
+	}
+	if len(answers) == 0 {
+		return d, false
+	}
+	d.answer = slices.Min(answers) // none if a village lacks his, as after the warning was widened
+	return d, true
+}

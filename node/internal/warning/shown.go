@@ -1,0 +1,200 @@
+package warning
+
+import (
+	"cmp"
+	"slices"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// List returns the warnings that concern somebody.
+func (r *Room) List(who alerts.Subject) api.WarningList {
+	out := api.WarningList{Warnings: []api.WarningView{}, MaySend: atDesk(who)}
+	if out.MaySend || slices.Contains(who.Roles, alerts.Admin) {
+		out.Older = r.bell.County.OlderStations(alerts.FormatWarnings)
+	}
+	books := r.current()
+	if out.MaySend {
+		books = r.all()
+	}
+	for _, b := range books {
+		one := r.rollOf(b)
+		if v, concerns := r.view(who, one, one.entries()); concerns {
+			out.Warnings = append(out.Warnings, v)
+		}
+	}
+	return out
+}
+
+func (r *Room) viewOf(who alerts.Subject, id string) (api.WarningView, error) {
+	b, err := r.find(id)
+	if err != nil {
+		return api.WarningView{}, err
+	}
+	one := r.rollOf(b)
+	v, _ := r.view(who, one, one.entries())
+	return v, nil
+}
+
+// view returns a warning as somebody may see it, and whether it is for his village, his desk or himself.
+func (r *Room) view(who alerts.Subject, one roll, entries []entry) (v api.WarningView, concerns bool) {
+	now := r.bell.Now()
+	v = api.WarningView{
+		ID: one.Warning, Version: one.Version, Asked: one.Asked, Terms: one.Terms, State: one.state(now), IssuedAt: one.issuedAt,
+		ChangedAt: one.changedAt, Provisional: one.provisional,
+	}
+	v.Terms.Villages = nil
+	if own := inAreaOf(who, entries); len(own) > 0 {
+		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
+	}
+	if d, called := one.dutyOf(who.Person, entries); called {
+		v.Mine = r.shownDuty(one, d)
+	}
+	home := cmp.Or(one.plan.around[r.bell.County.CurrentHome(who.Home)], one.plan.around[who.Station])
+	return v, v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home })
+}
+
+func inAreaOf(who alerts.Subject, entries []entry) []entry {
+	if !atDesk(who) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.inAreaOf(who) })
+}
+
+func tally(entries []entry) *api.WarningTally {
+	in, townships := map[string]int{}, map[string]bool{}
+	for _, e := range entries {
+		in[e.state]++
+		if e.Township != "" {
+			townships[e.Township] = true
+		}
+	}
+	return &api.WarningTally{
+		Townships: len(townships), Villages: len(entries), Silent: in[silent], Nobody: in[nobody], Calling: in[calling], Answered: in[answered],
+	}
+}
+
+func (r *Room) shownDuty(one roll, d duty) *api.WarningDuty {
+	out := &api.WarningDuty{Answer: d.answer, Silent: names(d.silent)}
+	for _, e := range d.own {
+		v := api.DutyVillage{ID: e.id, Name: e.Name, Numbers: r.shownNumbers(one.book, e.id)}
+		if r.showsDoors(one.book) {
+			v.Doors = len(e.doors)
+		}
+		out.Villages = append(out.Villages, v)
+		if of := one.plan.townships[e.Township]; len(of) > 0 && of[0].number != "" {
+			out.Township = &api.WarningPerson{Name: of[0].name, Phone: of[0].number, Role: of[0].role}
+		}
+	}
+	return out
+}
+
+func (r *Room) shownNumbers(b *book, village string) *api.WarningNumbers {
+	n, ok := b.numbers[village]
+	if !ok {
+		return nil
+	}
+	return &api.WarningNumbers{ToMove: n.ToMove, Moved: n.Moved, NeedHelp: n.NeedHelp, At: n.at, By: r.nameOf(n.by), Provisional: n.provisional}
+}
+
+func (r *Room) nameOf(id alerts.PersonID) string {
+	c, _ := r.bell.People.Contact(id)
+	if p, ok := r.bell.People.Person(id); ok {
+		return cmp.Or(c.Name, p.Name)
+	}
+	return cmp.Or(c.Name, "已离开的人员")
+}
+
+// Roll returns the villages of a desk's area.
+func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err error) {
+	if !atDesk(who) {
+		return out, notADesk()
+	}
+	b, err := r.find(id)
+	if err != nil {
+		return out, err
+	}
+	one := r.rollOf(b)
+	all := one.entries()
+	out.Warning, _ = r.view(who, one, all)
+	entries := inAreaOf(who, all)
+	slices.SortStableFunc(entries, func(a, b entry) int {
+		return cmp.Or(slices.Index(states, a.state)-slices.Index(states, b.state), cmp.Compare(a.Township, b.Township))
+	})
+	alive := map[alerts.StationID]bool{}
+	for _, s := range r.bell.County.Stations() {
+		alive[s.ID] = s.Alive
+	}
+	out.Rows = make([]api.WarningRow, len(entries))
+	for k, e := range entries {
+		out.Rows[k] = r.row(one, e, alive)
+		out.Total = addUp(out.Total, out.Rows[k].Numbers)
+	}
+	return out, nil
+}
+
+func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.WarningRow {
+	row := api.WarningRow{
+		Village: e.WarningVillage, State: e.state, Box: "none", SentToDoor: one.doors[e.id], Numbers: r.shownNumbers(one.book, e.id),
+		Loudspeaker: loudspeakerHasSaid(one.book, e.stations),
+	}
+	for _, s := range e.stations {
+		switch up, hasBox := alive[s]; {
+		case up:
+			row.Box = "up"
+		case hasBox && row.Box != "up":
+			row.Box = "cut_off"
+		}
+	}
+	if e.state == answered {
+		row.Answer = &api.WarningAnswer{By: r.nameOf(e.answer.by), Way: e.answer.way, At: e.answer.at}
+	}
+	for _, p := range e.people {
+		row.People = append(row.People, one.shownPerson(p, e.id))
+	}
+	row.Ring = one.whomToRing(e, row.People)
+	return row
+}
+
+func (r roll) shownPerson(p *person, village string) api.WarningPerson {
+	h := r.history(p.id, wayOf(r.Terms))
+	out := api.WarningPerson{Name: p.name, Phone: p.number, Role: p.role, Answer: r.answerOf(p.id, village), Tries: h.made}
+	if h.last.number > 0 {
+		out.Last, out.LastAt = cmp.Or(string(h.last.result), "begun"), h.last.at
+	}
+	return out
+}
+
+// whomToRing prefers who has answered, then who has picked up, then who has not been tried out. people are the village's.
+func (r roll) whomToRing(e entry, people []api.WarningPerson) *api.WarningPerson {
+	worth := slices.DeleteFunc(slices.Clone(people), func(p api.WarningPerson) bool {
+		return p.Phone == "" || p.Answer == away || p.Last == string(WrongNumber)
+	})
+	slices.SortStableFunc(worth, func(a, b api.WarningPerson) int {
+		return cmp.Or(trueFirst(a.Answer == gotIt, b.Answer == gotIt), trueFirst(a.Last == string(NoKey), b.Last == string(NoKey)))
+	})
+	inVain := len(worth) == 0 || e.state == silent && (worth[0].Last == string(NoAnswer) || worth[0].Last == string(Busy))
+	if township := r.plan.townships[e.Township]; inVain && len(township) > 0 && township[0].number != "" {
+		return new(r.shownPerson(township[0], ""))
+	}
+	if len(worth) == 0 {
+		return nil
+	}
+	return &worth[0]
+}
+
+func addUp(t *api.WarningTotal, n *api.WarningNumbers) *api.WarningTotal {
+	if n == nil {
+		return t
+	}
+	t = cmp.Or(t, &api.WarningTotal{Oldest: n.At, Newest: n.At})
+	t.Villages, t.ToMove, t.Moved, t.NeedHelp = t.Villages+1, t.ToMove+n.ToMove, t.Moved+n.Moved, t.NeedHelp+n.NeedHelp
+	if n.At.Before(t.Oldest) {
+		t.Oldest = n.At
+	}
+	if n.At.After(t.Newest) {
+		t.Newest = n.At
+	}
+	return t
+}

@@ -1,0 +1,94 @@
+package warning
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/phrases"
+)
+
+// title returns a warning's name, such as 洪水红色预警.
+func title(t alerts.WarningTerms) string {
+	name := phrases.WarningWord(t.Hazard).Name().Zh + phrases.WarningWord(t.Level).Name().Zh
+	if t.Drill {
+		return "【演练】" + name
+	}
+	return name
+}
+
+func clock(at time.Time) string { return at.In(alerts.ChinaTime).Format("1月2日15:04") }
+
+// message returns what a text, a push or a modem's call says after the title. A warning's words are public, so they may stay on a
+// telephone.
+func (b *book) message(d duty) string {
+	if b.Ended {
+		return "已于" + clock(b.changedAt) + "解除。"
+	}
+	text := fmt.Sprintf("%s发布，到%s：%s。", b.Terms.Issuer, clock(b.end()), strings.TrimRight(strings.Join(strings.Fields(b.Terms.Advice), " "), "。"))
+	if len(d.own) > 0 || len(d.silent) == 0 {
+		return text
+	}
+	return fmt.Sprintf("%d个村没叫应：%s，请派人上门。%s", len(d.silent), alerts.SomeStations(names(d.silent)).Zh, text)
+}
+
+func names(entries []entry) (out []string) {
+	for _, e := range entries {
+		out = append(out, e.Name)
+	}
+	return out
+}
+
+// Notice is what a person's push app is to show of a warning now.
+type Notice struct {
+	Key         string // the same at every station; it changes when the app is to show the notice anew
+	Warning     string
+	Version     uint64
+	Title, Text string
+	Link        string
+	Level       int  // 0 (blue) to 3 (red, or with calls)
+	Asks        bool // he has yet to answer
+	News        bool // he has, and the warning has changed since
+}
+
+// Notices returns a function that gives each person's notices at this moment.
+func (r *Room) Notices() func(alerts.PersonID) []Notice {
+	now := r.bell.Now()
+	var rolls []roll
+	var entries [][]entry
+	for _, b := range r.current() {
+		if b.open(now) || b.Ended {
+			rolls = append(rolls, r.rollOf(b))
+			entries = append(entries, rolls[len(rolls)-1].entries())
+		}
+	}
+	resting := r.bell.People.Resting(now)
+	return func(who alerts.PersonID) (out []Notice) {
+		for k, one := range rolls {
+			d, called := one.dutyOf(who, entries[k])
+			if n := one.notice(who, d); called && (n.Level == rankOf("red") || resting(who) == "") {
+				n.Link = r.bell.PatrolLink(one.plan.people[who].home)
+				out = append(out, n)
+			}
+		}
+		return out
+	}
+}
+
+func (r roll) notice(who alerts.PersonID, d duty) Notice {
+	n := Notice{Warning: r.Warning, Version: r.Version, Title: title(r.Terms), Text: r.message(d), Level: rankOf(r.Terms.Level)}
+	if r.Terms.Calls {
+		n.Level = rankOf("red")
+	}
+	switch {
+	case r.Ended:
+		n.Key, n.News = byEnd, true
+	case d.answer == "":
+		n.Key, n.Asks = fmt.Sprint(r.Version, max(r.history(who, byPage).made, 1)), true
+	default:
+		n.Key, n.News = n.Title+n.Text, len(d.own) > 0 && r.said[answerKey{who, d.own[0].id}].at.Before(r.changedAt)
+		n.Text = "已记下您的答复。" + n.Text
+	}
+	return n
+}
