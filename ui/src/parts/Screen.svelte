@@ -36,7 +36,7 @@
     if (pageDesks.desk?.county.known) void loadLater();
   });
 
-  $effect(() => syncTones(pageDesks.sound, pageDesks.desks, pageDesks.desks.flatMap(findTones)));
+  $effect(() => syncTones(pageDesks.sound, pageDesks.desks, pageDesks.desks.flatMap((d) => [...findTones(d), ...d.warningTones])));
 
   const sounds = $derived(pageDesks.desk !== undefined);
   const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories)));
@@ -48,10 +48,10 @@
   });
 
   /** A page that rings or is on duty is never hidden for idleness, even while no station answers. */
-  function mustStayOpen({ alarms, county, own, session }: Desk): boolean {
+  function mustStayOpen({ alarms, county, own, session, warningTones }: Desk): boolean {
     const called = has(session.person, dispatchRoles) || county.categories.some((c) => has(session.person, c.wakes));
     const unknown = county.categories.length === 0;
-    return alarms.ringing.length > 0 || (own.duty && (called || unknown));
+    return alarms.ringing.length + warningTones.length > 0 || (own.duty && (called || unknown));
   }
 </script>
 

@@ -18,10 +18,11 @@ import { Photos } from '../outbox/photos.svelte';
 import { Renewal } from '../browser/renewal.svelte';
 import type { Page } from '../browser/pages.gen';
 import { dispatchRoles, has, vouchingRoles, type Session } from '../session/session.svelte';
-import { Sound } from '../sound/sound.svelte';
+import { Sound, type Tone } from '../sound/sound.svelte';
 import { forgetSector } from '../duty/ownsector';
 import { forgetTasks } from '../duty/owntasks';
 import { forgetWalks } from '../duty/storedwalks';
+import { forgetWarnings } from '../duty/warningnotes';
 import { reasonOf } from '../../words/reason';
 import { say } from '../../words/words.svelte';
 import { poll } from '../time/poll';
@@ -71,6 +72,8 @@ export class Desk {
   notices = $state<Notice[]>([]);
   /** Counts the frames which say that a warning was sent, changed or ended. */
   warningFrames = $state(0);
+  /** The tones that this person's warnings want now, by name. */
+  warningTones = $state.raw<[string, Tone][]>([]);
   /** One device id for each person and kind of page: five roles in one browser are five devices. */
   readonly #device: string;
   /** Why loading the tables failed; empty if they are loaded. */
@@ -154,6 +157,7 @@ export class Desk {
     forgetDrafts();
     forgetWalks(person);
     forgetTasks(person);
+    forgetWarnings(person);
     forgetSector(this, person);
     window.location.assign(window.location.pathname);
   }

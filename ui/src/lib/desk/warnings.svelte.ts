@@ -11,6 +11,13 @@ export const warningsEvery = 5_000;
 
 const isPast = (w: WarningView): boolean => w.state === 'open' && (timeLeft(w.terms.until * 1000, clock.now) ?? 1) <= 0;
 
+/** For so many ms after its end, phones and kiosks still show a warning. */
+const endShownFor = 3_600_000;
+
+/** Whether it is open or has just ended. A page may have lost its link since, and a desk's person is sent older ones, too. */
+export const isCurrent = (w: WarningView): boolean =>
+  w.state === 'open' || (timeLeft(w.state === 'ended' ? w.changed_at : w.terms.until * 1000, clock.now) ?? 0) > -endShownFor;
+
 /**
  * Warnings keeps the warnings (预警) that a person may see up to date. It keeps them when the link is lost, and is empty at an older
  * station. Create it while a component initialises.

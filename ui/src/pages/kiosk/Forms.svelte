@@ -6,11 +6,13 @@
   const ErrandForm = later(() => import('./ErrandForm.svelte'));
   const Notice = later(() => import('./Notice.svelte'));
   const ProposalForm = later(() => import('./ProposalForm.svelte'));
+  const WarningSheet = later(() => import('./WarningSheet.svelte'));
 </script>
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
+  import type { WarningView } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import Choices from './Choices.svelte';
@@ -18,10 +20,11 @@
   import type { Visit } from './visit.svelte';
 
   // The views that a kiosk and a resident's phone have in common. children is the first page.
-  const { desk, visit, page, where, village, children }: {
+  const { desk, visit, page, warnings, where, village, children }: {
     desk: Desk;
     visit: Visit;
     page: VillagePage;
+    warnings: WarningView[];
     /** Asks a phone for the place of a report. */
     where?: Snippet<[readers: string, typed: boolean]>;
     /** Asks for the village, where the page knows none. */
@@ -34,6 +37,8 @@
 
 {#if front.at === 'bulletin'}
   <BulletinSheet {desk} {visit} {page} />
+{:else if front.at === 'warning'}
+  <WarningSheet {warnings} close={visit.home} />
 {:else if front.at === 'report' && front.category === 'proposal'}
   <ProposalForm {desk} {visit} {page} {village} />
 {:else if front.at === 'report' && front.category === 'errand'}

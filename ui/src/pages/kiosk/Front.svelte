@@ -1,6 +1,8 @@
 <script lang="ts">
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
+  import type { WarningView } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import WarningTile from '../../parts/WarningTile.svelte';
   import { say } from '../../words/words.svelte';
   import AlarmCard from './AlarmCard.svelte';
   import Code from './Code.svelte';
@@ -16,7 +18,7 @@
   import type { Visit } from './visit.svelte';
 
   // The area beside the panic button; it shows one thing at a time.
-  const { desk, visit, page }: { desk: Desk; visit: Visit; page: VillagePage } = $props();
+  const { desk, visit, page, warnings }: { desk: Desk; visit: Visit; page: VillagePage; warnings: WarningView[] } = $props();
 
   const front = $derived(visit.front);
   const call = $derived(front.at === 'call' ? visit.calls.find((c) => c.id === front.id) : undefined);
@@ -41,12 +43,16 @@
 {:else if front.at === 'test'}
   <SelfTest {desk} {visit} />
 {:else}
-  <Forms {desk} {visit} {page}>
+  <Forms {desk} {visit} {page} {warnings}>
     <section>
-      <div>
-        <h2>{say('kiosk.choose')}</h2>
-        <ReadAloud />
-      </div>
+      {#if warnings[0]}
+        <WarningTile warning={warnings[0]} more={warnings.length - 1} full open={() => visit.go({ at: 'warning' })} />
+      {:else}
+        <div>
+          <h2>{say('kiosk.choose')}</h2>
+          <ReadAloud />
+        </div>
+      {/if}
       <Doors categories={desk.county.categories} go={(to) => visit.go(to)} last={{ id: 'lookup', title: say('kiosk.lookup'), urgent: false, to: { at: 'lookup' } }} />
     </section>
   </Forms>

@@ -6,6 +6,7 @@
   import { bySeverity, type Ringing } from '../../lib/duty/alarms.svelte';
   import { confirmedFirst } from '../../lib/incident/confirmed';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isCurrent, Warnings } from '../../lib/desk/warnings.svelte';
   import OneBar from '../../parts/OneBar.svelte';
   import { say } from '../../words/words.svelte';
   import Foot from './Foot.svelte';
@@ -29,6 +30,7 @@
   // svelte-ignore state_referenced_locally
   const nextVisit = new NextVisit(desk, visit);
   const page = new VillagePage(() => desk, () => visit.station);
+  const warnings = new Warnings(() => desk);
   let presses: number[] = [];
 
   const receipt = $derived(visit.front.at === 'call' || visit.front.at === 'found');
@@ -127,7 +129,7 @@
     <div class="front">
       <!-- A component that fails to render must not take the panic button with it. -->
       <svelte:boundary onerror={tell}>
-        {#key visit.turn}<Front {desk} {visit} {page} />{/key}
+        {#key visit.turn}<Front {desk} {visit} {page} warnings={warnings.list.filter(isCurrent)} />{/key}
         {#snippet failed()}
           <p role="alert">{say('kiosk.broken')}</p>
           <button type="button" onclick={recover}>{say('app.back')}</button>

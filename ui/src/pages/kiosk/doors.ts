@@ -10,7 +10,7 @@ export type Door = 'missing' | 'violence' | 'urgent' | 'village';
 
 /** What the area beside the panic button shows. */
 export type Front =
-  | { at: 'home' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' | 'test' | 'bulletin' | 'ongoing' }
+  | { at: 'home' | 'lookup' | 'phone' | 'held' | 'notice' | 'silent' | 'code' | 'test' | 'bulletin' | 'warning' | 'ongoing' }
   | { at: 'choices'; door: Door }
   | { at: 'report' | 'booking'; category: string }
   | { at: 'alarm' | 'found'; incident: string }

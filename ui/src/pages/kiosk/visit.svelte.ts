@@ -299,7 +299,7 @@ export class Visit {
   isIdle(now: number): boolean {
     const { at } = this.front;
     if (this.#followsAlarm()) return false;
-    return at === 'home' || at === 'test' || at === 'bulletin' || now - Math.max(this.#touchedAt, this.#followedAt) > readingTime;
+    return ['home', 'test', 'bulletin', 'warning'].includes(at) || now - Math.max(this.#touchedAt, this.#followedAt) > readingTime;
   }
 
   #followsAlarm(): boolean {

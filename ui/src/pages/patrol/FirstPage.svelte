@@ -1,13 +1,14 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import BulletinButton from '../../bulletin/BulletinButton.svelte';
-  import type { Shown } from '../../lib/api/api';
+  import type { Shown, WarningView } from '../../lib/api/api';
   import { delivers, isOfDepartment } from '../../lib/county/delivery';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import type { Due } from '../../lib/desk/due.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
   import CountyMap from '../../map/CountyMap.svelte';
+  import WarningTile from '../../parts/WarningTile.svelte';
   import OrStoredSector from '../../team/OrStoredSector.svelte';
   import { say } from '../../words/words.svelte';
   import Colleagues from './Colleagues.svelte';
@@ -20,13 +21,16 @@
   import Reviews from './Reviews.svelte';
 
   // The header, the bar and the buttons stay; only the list scrolls.
-  const { desk, incidents, due, mapped, bar, select, open }: {
+  const { desk, incidents, due, mapped, bar, warnings, read, select, open }: {
     desk: Desk;
     incidents: Shown[];
     due: Due;
     /** The map stands above the list. */
     mapped: boolean;
     bar: Snippet;
+    warnings: WarningView[];
+    /** Opens a warning. */
+    read: (id: string) => void;
     select: (id: string) => void;
     open: (what: Opened) => void;
   } = $props();
@@ -62,6 +66,7 @@
     <div class="map card"><CountyMap county={desk.county} {incidents} me={desk.own.at} {names} {select} tap={(at) => desk.own.tapped(at)} /></div>
   {/if}
   <main class:mapped>
+    {#each warnings as w (w.id)}<WarningTile warning={w} open={() => read(w.id)} />{/each}
     {#if !isNeverRung(desk)}
       {#if desk.own.duty}<OwnPosition own={desk.own} />{:else}<p class="quiet">{say('phone.duty.off')}</p>{/if}
     {/if}
@@ -85,6 +90,9 @@
     flex: 1 1 0;
     padding: 0 var(--side) 8px;
     overflow-y: auto;
+  }
+  main > :global(button.warning) {
+    margin-bottom: 8px;
   }
   /* The map has what the list leaves. */
   .mapped {

@@ -5,10 +5,12 @@
   const DeliverForm = later(() => import('./DeliverForm.svelte'));
   const DeviceSheet = later(() => import('./DeviceSheet.svelte'));
   const IncidentSheet = later(() => import('./IncidentSheet.svelte'));
+  const WarningPage = later(() => import('./WarningPage.svelte'));
 </script>
 
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { SvelteMap } from 'svelte/reactivity';
   import type { Shown } from '../../lib/api/api';
   import { tab } from '../../lib/browser/storage';
   import type { PageDesks } from '../../lib/desk/pagedesks.svelte';
@@ -20,6 +22,7 @@
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
   import { storedTasks } from '../../lib/duty/owntasks';
+  import type { OwnAnswer } from '../../lib/duty/warningnotes';
   import LinkMark from '../../parts/LinkMark.svelte';
   import OneBar from '../../parts/OneBar.svelte';
   import AlarmScreen from './AlarmScreen.svelte';
@@ -37,6 +40,9 @@
   import ReportForm from './ReportForm.svelte';
   import StoreTasks from './StoreTasks.svelte';
   import SupportScreen from './SupportScreen.svelte';
+  import type { Warned } from './warned.svelte';
+  import WarningScreen from './WarningScreen.svelte';
+  import WarningWatch from './WarningWatch.svelte';
 
   const { desk, pageDesks }: { desk: Desk; pageDesks: PageDesks } = $props();
 
@@ -64,10 +70,13 @@
   /** Where the screen that is open has its bar. */
   let slot = $state<HTMLElement>();
   let listing = $state(false);
+  const warnedAt = new SvelteMap<Desk, Warned>();
+  /** The warning whose page is open. It lies over an open incident. */
+  let warningID = $state<string>();
 
   /** A due task may belong to a closed incident, which frames do not carry. The station records who opens a sealed one. */
   function choose(id: string): void {
-    chosenID = id;
+    [chosenID, warningID] = [id, undefined];
     const i = desk.county.incidents.get(id);
     if (!i || i.sealed || desk.county.category(i.category)?.sealed) void desk.county.loadIncident(desk.client, id).catch(() => undefined);
   }
@@ -89,6 +98,11 @@
   });
   const call = $derived(calls[0]);
   const alarm = $derived(call?.ringing);
+  const warned = $derived(warnedAt.get(desk));
+  const warning = $derived(warned?.list.find((w) => w.id === warningID));
+  /** Whose warning fills the screen, unless an alarm does. */
+  const asked = $derived([...warnedAt.values()].find((w) => w.asking));
+  const covered = $derived(Boolean(alarm ?? asked));
   const over = $derived(endedOf(pageDesks.desks));
   /** "Go home" is not said to somebody who has another incident in hand or before him. */
   const goesOn = $derived.by(() => {
@@ -140,6 +154,20 @@
     if (!all.some(([c]) => c && nameOf(c) === id)) show(who, id);
   }
 
+  function showWarning(who: Desk, id: string): void {
+    if (who !== desk) chosenID = undefined;
+    pageDesks.show(who);
+    warningID = id;
+  }
+
+  function answerWarning(answer: OwnAnswer): void {
+    const [who, w] = [asked, asked?.asking];
+    if (!who || !w) return;
+    who.answer(w, answer);
+    if (!reporting) close();
+    showWarning(who.desk, w.id);
+  }
+
   /** Closes the incident as well: nothing is left to do. */
   function readEnd(id: string): void {
     read(pageDesks.desks, id);
@@ -159,11 +187,14 @@
 {#snippet bar()}<div class="slot" {@attach (place) => void (slot = place)}></div>{/snippet}
 
 <NewAlarm {all} />
-<div class="patrol" inert={Boolean(alarm)}>
+<div class="patrol" inert={covered}>
   <LinkMark {desk} />
   <OneBar into={slot}>
-    <PhoneBars {desk} {pageDesks} incidents={open} opened={chosen?.id} {show} />
+    <PhoneBars {desk} {pageDesks} incidents={open} opened={warning ? undefined : chosen?.id} {show} />
     <LinkedAlarm {pageDesks} open={openLinked} />
+    {#each pageDesks.desks as d (d)}
+      <WarningWatch desk={d} all={warnedAt} listed={d === desk && !chosen && !warning} open={(id) => showWarning(d, id)} />
+    {/each}
     {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
   </OneBar>
   {#each pageDesks.desks as d (d)}
@@ -173,22 +204,28 @@
   {#if isShutOut(desk)}
     {@render whose()}
     {@render bar()}
+  {:else if warned && warning}
+    {#key warning.id}<WarningPage {warned} {warning} {bar} close={() => (warningID = undefined)} />{/key}
   {:else if chosen}
     {#if pageDesks.desks.length > 1}{@render whose()}{/if}
     {#key chosen.id}<IncidentSheet {desk} incident={chosen} close={() => (chosenID = undefined)} select={choose} {bar} />{/key}
   {:else}
-    <FirstPage {desk} incidents={open} {due} {mapped} {bar} select={choose} open={(what) => (opened = what)} />
+    <FirstPage {desk} incidents={open} {due} {mapped} {bar} warnings={warned?.list ?? []} read={(id) => (warningID = id)} select={choose} open={(what) => (opened = what)} />
   {/if}
 </div>
 {#if call && alarm?.frame.support}
   {#key alarm.frame.support}<SupportScreen desk={call.desk} ringing={alarm} {show} />{/key}
 {:else if call}
   {#key `${nameOf(call)}/${toneKey(call.ringing)}`}<AlarmScreen {calls} others={all.length - 1} choose={() => (listing = true)} {show} />{/key}
+{:else if asked?.asking}
+  {#key `${asked.desk.session.person?.id}/${asked.asking.id}/${asked.asking.asked}`}
+    <WarningScreen warned={asked} warning={asked.asking} shared={pageDesks.desks.length > 1} answer={answerWarning} />
+  {/key}
 {:else if over && !goesOn}
   {#key over.ended}<EndedCard desk={over.desk} ended={over.ended} read={readEnd} {show} />{/key}
 {/if}
 {#if listing && all.length}<OthersDialog {all} {pick} close={() => (listing = false)} />{/if}
-{#if !alarm}
+{#if !covered}
   {#if reporting}<ReportForm {desk} id={reporting} {close} bind:sent={reported} />
   {:else if opened === 'bulletin'}<BulletinDialog {desk} {close} />
   {:else if opened === 'deliver'}<DeliverForm {desk} {close} />

@@ -1,6 +1,13 @@
+<script lang="ts" module>
+  import { later } from '../../parts/later.svelte';
+
+  const WarningTile = later(() => import('../../parts/WarningTile.svelte'));
+</script>
+
 <script lang="ts">
   import type { VillagePage } from '../../bulletin/bulletin.svelte';
   import Headline from '../../bulletin/Headline.svelte';
+  import type { WarningView } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
   import { unread } from '../../lib/talk/conversation.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
@@ -13,7 +20,7 @@
   import type { Reports } from './reports.svelte';
 
   // The first page after the scan: the village's notices, what happened, and what was reported from this phone before.
-  const { desk, reports, page }: { desk: Desk; reports: Reports; page: VillagePage } = $props();
+  const { desk, reports, page, warnings }: { desk: Desk; reports: Reports; page: VillagePage; warnings: WarningView[] } = $props();
 
   const mine = $derived([...reports.calls].reverse());
   const here = $derived(reports.where.place?.words);
@@ -25,8 +32,9 @@
 </script>
 
 <section>
-  {#if mine.length || !page.empty}
+  {#if warnings.length || mine.length || !page.empty}
     <div class="news">
+      {#each warnings as w (w.id)}<WarningTile warning={w} open={() => reports.go({ at: 'warning' })} />{/each}
       {#if mine.length}
         <ul aria-label={say('report.mine')}>
           {#each mine as c (c.id)}

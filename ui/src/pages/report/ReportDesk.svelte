@@ -1,6 +1,13 @@
+<script lang="ts" module>
+  import { later } from '../../parts/later.svelte';
+
+  const VillageWarnings = later(() => import('./VillageWarnings.svelte'));
+</script>
+
 <script lang="ts">
   import { untrack } from 'svelte';
   import { VillagePage } from '../../bulletin/bulletin.svelte';
+  import type { WarningView } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import Bar from '../../parts/Bar.svelte';
   import LanguageButton from '../../parts/LanguageButton.svelte';
@@ -22,6 +29,7 @@
   // svelte-ignore state_referenced_locally
   const reports = new Reports(desk);
   const page = new VillagePage(() => desk, () => reports.station || desk.session.stations.own);
+  let warnings = $state.raw<WarningView[]>([]);
 
   const front = $derived(reports.front);
   const call = $derived(front.at === 'call' ? reports.calls.find((c) => c.id === front.id) : undefined);
@@ -41,6 +49,7 @@
 {#snippet where(readers: string, typed: boolean)}<WhereForm {desk} {reports} {readers} {typed} />{/snippet}
 {#snippet village()}{@render where(say('seen.village'), true)}{/snippet}
 
+{#if desk.county.known}<div hidden><VillageWarnings {desk} loaded={(list) => (warnings = list)} /></div>{/if}
 <div class="report">
   <!-- A sheet has a head of its own. -->
   <header class:hidden={inSheet}>
@@ -63,7 +72,7 @@
         <LinkBar {desk} />
         {#if desk.trouble && desk.feed.state === 'up'}<Bar kind="stale" rank="cut" role="alert"><span>{say('app.trouble', { why: desk.trouble })}</span></Bar>{/if}
       </OneBar>
-      <Forms {desk} visit={reports} {page} {where} village={reports.asksVillage ? village : undefined}><Home {desk} {reports} {page} /></Forms>
+      <Forms {desk} visit={reports} {page} {warnings} {where} village={reports.asksVillage ? village : undefined}><Home {desk} {reports} {page} {warnings} /></Forms>
     {/if}
   </main>
   {#if !call}

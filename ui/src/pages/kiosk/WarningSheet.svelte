@@ -1,0 +1,37 @@
+<script lang="ts">
+  import type { WarningView } from '../../lib/api/api';
+  import DrillMark from '../../parts/DrillMark.svelte';
+  import WarningLevel from '../../parts/WarningLevel.svelte';
+  import { issuedWords, untilWords, warningKind } from '../../words/warning';
+  import { say } from '../../words/words.svelte';
+  import Sheet from './Sheet.svelte';
+
+  // The whole words of a village's warnings, at a kiosk and on a resident's phone. Nobody can answer here.
+  const { warnings, close }: { warnings: WarningView[]; close: () => void } = $props();
+</script>
+
+<Sheet title={say('warned.all')} {close}>
+  {#each warnings as w (w.id)}
+    <article>
+      <h3>{#if w.terms.drill}<DrillMark />{/if} <WarningLevel level={w.terms.level} /> {warningKind(w.terms)}</h3>
+      {#if w.state === 'open'}<p class="advice">{w.terms.advice}</p>{/if}
+      <p>{untilWords(w)}</p>
+      <p class="quiet">{issuedWords(w)}</p>
+    </article>
+  {:else}<p class="quiet">{say('warned.none')}</p>{/each}
+</Sheet>
+
+<style>
+  article + article {
+    padding-top: var(--gap, 8px);
+    border-top: 1px solid var(--line);
+  }
+  h3,
+  .advice {
+    margin-bottom: 8px;
+    font-size: var(--subtitle, 21px);
+    font-weight: 700;
+    overflow-wrap: anywhere;
+    white-space: pre-line;
+  }
+</style>

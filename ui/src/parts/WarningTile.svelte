@@ -1,0 +1,74 @@
+<script lang="ts">
+  import type { WarningView } from '../lib/api/api';
+  import { issuedWords, untilWords, warningHeadline } from '../words/warning';
+  import { say } from '../words/words.svelte';
+  import DrillMark from './DrillMark.svelte';
+
+  // A warning on a first page, as a button that opens all of it. full: there is room for its issuer and times. more: how many others it opens.
+  const { warning: w, open, full = false, more = 0 }: { warning: WarningView; open: () => void; full?: boolean; more?: number } = $props();
+</script>
+
+<button type="button" class="tile warning warned-{w.terms.level}" class:open={w.state === 'open'} class:full onclick={open}>
+  <span class="head">{#if w.terms.drill}<DrillMark />{/if}<strong>{warningHeadline(w)}</strong> {more ? `+${more}` : ''} {full ? say('warned.whole') : ''} ›</span>
+  {#if w.state === 'open'}
+    <span class="advice">{w.terms.advice}</span>
+    {#if full}<small>{untilWords(w)} · {issuedWords(w)}</small>{/if}
+  {/if}
+</button>
+
+<style>
+  button.tile {
+    flex: none;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    width: 100%;
+    padding: 0;
+    overflow: hidden;
+    line-height: 1.25;
+    text-align: left;
+  }
+  .tile > * {
+    margin: 4px 16px;
+  }
+  /* Only the head has the level's colour, so that nobody takes the whole for the red button. */
+  .open .head {
+    background: var(--warned);
+    color: var(--on-warned);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: 0.4em;
+    min-height: 44px;
+    margin: 0;
+    padding: 2px 16px;
+    white-space: nowrap;
+  }
+  strong {
+    flex: 1;
+    font-size: var(--subtitle, 19px);
+    white-space: normal;
+  }
+  .advice {
+    display: -webkit-box;
+    overflow: hidden;
+    overflow-wrap: anywhere;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 1;
+    line-clamp: 1;
+  }
+  .tile small {
+    margin-top: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .full.open strong {
+    font-size: var(--title, 22px);
+  }
+  .full .advice {
+    font-weight: 700;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+</style>
