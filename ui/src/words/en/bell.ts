@@ -144,7 +144,7 @@ export const enBell: Record<keyof typeof zhBell, string> = {
   'rest.take': 'Rest for {n} hours',
   'rest.end': 'Stop resting',
   'lifeline.title': 'Call for help by telephone',
-  'lifeline.means': 'A call from the number above to the station’s number raises an unconfirmed call for help with the home address, without a word spoken. The desk, the police and the grid leader get it and ring back.',
+  'lifeline.means': 'A call from the number above to the station’s number raises an unconfirmed call for help with the home address, without a word spoken. The desk, the police and the grid leader get it and ring back. While a warning to move is open, the village’s cadres and grid leaders see the person’s name, address and number, so that they can knock; every reading is recorded. Tell the person this, and get their consent first.',
   'lifeline.address': 'Home address',
   'lifeline.number': 'Enter the person’s number first: the station knows the caller by it.',
   'lifeline.rang': 'A call for help by telephone. The place on the map is approximate: go by the address.',

@@ -118,6 +118,7 @@ export const enPeople = {
   'reads.why.audit': 'Audit',
   'reads.why.alarm': 'During its alarm',
   'reads.why.sent': 'Sent to it',
+  'reads.why.warning': 'Knocking on doors during a warning',
   'reads.why.maintain': 'Keeping the register',
   'reads.why.unstated': 'Not stated',
   'reads.why.listed': 'List or live screen',

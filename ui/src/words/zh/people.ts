@@ -118,6 +118,7 @@ export const zhPeople = {
   'reads.why.audit': '督察检查',
   'reads.why.alarm': '报警期间',
   'reads.why.sent': '被派去处置',
+  'reads.why.warning': '预警转移，上门叫人',
   'reads.why.maintain': '维护名册',
   'reads.why.unstated': '未说明',
   'reads.why.listed': '列表或实时屏幕',
