@@ -16,7 +16,7 @@
   import { callersOf, drawCallers, markCallers } from './callers';
   import { CanvasLayer, type Overlay } from './canvas';
   import { drawCovered } from './covered';
-  import { at, drawTerritory, labelTerritory, pixels, type TerritoryLayer } from './territory';
+  import { at, drawTerritory, labelTerritory, pixels, withoutVillages, type TerritoryLayer } from './territory';
   import { drawMarks } from './incidents';
   import { Labels } from './labels';
   import { drawLive, type Live } from './live';
@@ -129,7 +129,8 @@
   /** Coordinates are WGS-84, drawn in the datum of the base map. */
   const datum = $derived<Datum>((base && info?.datum) ?? 'wgs84');
 
-  const territory = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
+  const whole = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
+  const territory = $derived(overlay?.ownVillages ? withoutVillages(whole) : whole);
   const callers = $derived(callersOf(county, drawn, clock.now));
   const people = $derived(colleaguesOf(county, names, focus).filter((p) => !callers.some((c) => c.person === p.position.person)));
   const calling = $derived(callers.filter((c) => c.incident === selected).map((c) => c.place));
@@ -192,7 +193,7 @@
       ? [pointOf(focus.place), focus.chase?.from]
       : overlay?.places.length && !overview
         ? overlay.places
-        : [...county.stations.map((s) => s.place), ...[...county.grids.grids, ...territory.unmapped].map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
+        : [...county.stations.map((s) => s.place), ...[...county.grids.grids, ...whole.unmapped].map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];
     const points = [...places, ...calling, me].filter((p): p is Point => p !== undefined);
     if (!points.length) return;
     // The tools cover the top of the map.

@@ -9,6 +9,8 @@ export interface Overlay {
   places: Point[];
   /** Reads the state that draw shows, so that a change of it redraws the map without moving it. */
   shows?: () => unknown;
+  /** It draws and names the villages itself, so the map leaves out their circles and boxes. */
+  ownVillages?: boolean;
   /** Is told of a tap first; true if the tap means nothing else. */
   tap?: (at: Point) => boolean;
   draw: (c: CanvasRenderingContext2D, map: L.Map, datum: Datum, palette: Palette, labels: Labels) => void;

@@ -15,6 +15,9 @@ export interface TerritoryLayer {
   datum: Datum;
 }
 
+/** A box's green mark would be taken for the state of its village. */
+export const withoutVillages = (g: TerritoryLayer): TerritoryLayer => ({ ...g, grids: { ...g.grids, grids: [] }, stations: g.stations.filter((s) => s.kind !== 'village'), unmapped: [] });
+
 /** Possible distances between grid lines in metres, and the fewest pixels between two lines. */
 const steps = [500, 1000, 2000, 5000, 10_000, 20_000];
 const minPixels = 56;

@@ -4,7 +4,7 @@ import { distance } from '../lib/geo/geo';
 import type { Overlay } from './canvas';
 import { around, type Labels } from './labels';
 import type { Palette } from './palette';
-import { at, dot, pixels } from './territory';
+import { at, dot, pixels, villagesNamed } from './territory';
 
 /** A village on the map of a warning. Each look has a shape or size of its own, so that colour is not needed. */
 export interface VillageMark {
@@ -22,6 +22,10 @@ const looks = ['silent', 'help', 'calling', 'answered', 'chosen', 'free'] as con
 const radii: Record<VillageMark['look'], number> = { silent: 11, help: 13, calling: 6, answered: 5, chosen: 8, free: 5 };
 /** How near a tap must be to a village, in pixels. */
 const reach = 24;
+/** So many villages are all named at any zoom. */
+const few = 30;
+
+const isGrave = (m: VillageMark): boolean => m.look === 'silent' || m.look === 'help';
 
 /** Draws villages. The map fits the places that they have now, and does not move when their looks change. */
 export function villageOverlay(marks: () => VillageMark[], choose: (id: string) => void): Overlay {
@@ -29,6 +33,7 @@ export function villageOverlay(marks: () => VillageMark[], choose: (id: string) 
   return {
     places: marks().map((m) => m.place),
     shows: marks,
+    ownVillages: true,
     tap(p) {
       const [nearest] = [...marks()].sort((a, b) => distance(p, a.place) - distance(p, b.place));
       if (nearest && distance(p, nearest.place) <= reachInMetres) choose(nearest.id);
@@ -37,16 +42,16 @@ export function villageOverlay(marks: () => VillageMark[], choose: (id: string) 
     draw(c, map, datum, palette, labels) {
       const all = looks.flatMap((look) => marks().filter((m) => m.look === look)).map((m) => ({ m, p: at(map, m.place, datum) }));
       if (all[0]) reachInMetres = (reach * 10_000) / pixels(map, all[0].m.place, 10_000);
-      for (const { m, p } of all) label(m, p, palette, labels);
+      const namesAll = all.length <= few || map.getZoom() >= villagesNamed;
+      for (const { m, p } of all) if (namesAll || isGrave(m)) label(m, p, palette, labels);
       for (const { m, p } of all.reverse()) drawMark(c, m, p, palette);
     },
   };
 }
 
 function label(m: VillageMark, p: L.Point, palette: Palette, labels: Labels): void {
-  if (m.look !== 'silent' && m.look !== 'help') return;
   labels.keep(p, radii[m.look]);
-  labels.add(m.name, around(p, radii[m.look] + 5), true, m.look === 'silent' ? palette.grades[1] : undefined);
+  labels.add(m.name, around(p, radii[m.look] + 5), isGrave(m), m.look === 'silent' ? palette.grades[1] : undefined);
 }
 
 function drawMark(c: CanvasRenderingContext2D, m: VillageMark, p: L.Point, palette: Palette): void {

@@ -10,6 +10,7 @@
   import { say } from '../../words/words.svelte';
   import FoundBar from './FoundBar.svelte';
   import TroubleStrip from './TroubleStrip.svelte';
+  import OwnAnswer from './warning/OwnAnswer.svelte';
   import type { WarningDesk } from './warning/warningdesk.svelte';
   import WarningLine from './warning/WarningLine.svelte';
 
@@ -28,6 +29,7 @@
   <TeamBars {desk} {opened} {show} />
   <NewsBar {desk} {opened} {show} />
   <ChannelBar {desk} {opened} show={(_, id) => show(id)} />
+  {#each board.asking as w (w.id)}<OwnAnswer {desk} {board} warning={w} />{/each}
   {#each warnings as w (w.id)}<WarningLine warning={w} show={() => board.show(w)} />{/each}
   <TroubleStrip county={desk.county} />
 </div>

@@ -52,7 +52,8 @@
 
   // A page keeps its desk.
   // svelte-ignore state_referenced_locally
-  const [selection, poller, board] = [new Selection(desk, close), new CandidatePoller(desk), new WarningDesk(desk)];
+  const [selection, poller] = [new Selection(desk, close), new CandidatePoller(desk)];
+  const board = new WarningDesk(() => desk);
   const chosen = $derived(selection.incident);
   // svelte-ignore state_referenced_locally
   const actions = new Actions(desk, () => chosen);

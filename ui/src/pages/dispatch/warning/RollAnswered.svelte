@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { tick } from 'svelte';
   import type { WarningRow, WarningTotal } from '../../../lib/api/api';
   import { clock } from '../../../lib/time/clock.svelte';
   import { minuteWords } from '../../../words/warning';
@@ -27,6 +28,12 @@
     return [say('roll.rest', { n: rest.length }), byHand && say('roll.rest.by_hand', { n: byHand }), uncounted && say('roll.rest.uncounted', { n: uncounted })].filter(Boolean).join(' · ');
   });
   const isOld = (at: string): boolean => clock.now - Date.parse(at) > oldAfter;
+
+  async function fold(button: HTMLElement): Promise<void> {
+    unfolded = !unfolded;
+    await tick();
+    button.parentElement?.scrollTo(0, unfolded ? button.offsetTop : 0);
+  }
 </script>
 
 {#snippet list(rows: WarningRow[], label: string)}
@@ -66,15 +73,19 @@
     {/each}
   </section>
 {/if}
-{#if help.length}
-  <div class="scroll card">
-    <h3 class="quiet">{say('roll.list.help', { n: help.length })}</h3>
-    {@render list(help, say('roll.numbers.need_help'))}
+{#if help.length || rest.length}
+  <div class="scroll">
+    {#if help.length}
+      <div class="card">
+        <h3 class="quiet">{say('roll.list.help', { n: help.length })}</h3>
+        {@render list(help, say('roll.numbers.need_help'))}
+      </div>
+    {/if}
+    {#if rest.length}
+      <button type="button" class="plain fold" aria-expanded={unfolded} onclick={(e) => fold(e.currentTarget)}>{restWords} <span aria-hidden="true">{unfolded ? '▴' : '▾'}</span></button>
+      {#if unfolded}{@render list(rest, say('roll.legend.answered'))}{/if}
+    {/if}
   </div>
-{/if}
-{#if rest.length}
-  <button type="button" class="plain fold" aria-expanded={unfolded} onclick={() => (unfolded = !unfolded)}>{restWords} <span aria-hidden="true">{unfolded ? '▴' : '▾'}</span></button>
-  {#if unfolded}<div class="scroll">{@render list(rest, say('roll.legend.answered'))}</div>{/if}
 {/if}
 
 <style>
@@ -100,7 +111,7 @@
   }
   .scroll {
     position: relative;
-    flex: 2 1 0;
+    flex: 1 1 0;
     min-height: 0;
     max-height: max-content;
     overflow-y: auto;
@@ -142,8 +153,8 @@
     color: var(--stale);
   }
   .fold {
-    flex: none;
     display: flex;
+    width: 100%;
     align-items: center;
     justify-content: space-between;
     padding: 4px 12px;

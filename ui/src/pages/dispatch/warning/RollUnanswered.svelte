@@ -51,7 +51,7 @@
 
 <style>
   div {
-    flex: 3 1 0;
+    flex: 2 1 0;
     min-height: 0;
     max-height: max-content;
     overflow-y: auto;

@@ -13,6 +13,7 @@
   const few = 40;
 
   let typed = $state('');
+  let tapped = $state.raw<WarningVillage>();
   let onMap = $state(false);
   let unfolded = $state<Record<string, boolean>>({});
 
@@ -25,6 +26,11 @@
   function set(ids: string[], on: boolean): void {
     const others = chosen.filter((id) => !ids.includes(id));
     chosen = on ? [...others, ...ids.filter((id) => !fixed.has(id))] : others;
+  }
+
+  function tap(id: string): void {
+    tapped = found.find((v) => v.id === id);
+    set([id], !ticked.has(id));
   }
 </script>
 
@@ -46,8 +52,11 @@
     <strong role="status">{say('roll.form.chosen', { n: ticked.size })}</strong>
   </div>
   {#if onMap}
-    <div class="map"><VillagesMap {county} {marks} choose={(id) => set([id], !ticked.has(id))} /></div>
-    <small class="quiet">{say('roll.form.map.how')} {found.length > marks.length ? say('roll.unplaced', { n: found.length - marks.length }) : ''}</small>
+    <div class="map"><VillagesMap {county} {marks} choose={tap} /></div>
+    <small class="quiet">
+      {tapped ? say(ticked.has(tapped.id) ? 'roll.form.map.on' : 'roll.form.map.off', { name: tapped.name }) : say('roll.form.map.how')}
+      {found.length > marks.length ? say('roll.unplaced', { n: found.length - marks.length }) : ''}
+    </small>
   {:else}
     <ul class="card">
       {#each byTownship(found) as t (t.name)}

@@ -59,7 +59,7 @@
   {#if r.numbers}
     <p class="quiet">{say('roll.numbers.by', { to_move: r.numbers.to_move, moved: r.numbers.moved, need_help: r.numbers.need_help, name: r.numbers.by ?? '', time: minuteWords(r.numbers.at) })}</p>
   {/if}
-  {#if isOpen && warning.terms.move}
+  {#if warning.terms.move}
     <form onsubmit={submit}>
       <div class="beside">
         {#each columns as c (c)}<label>{say(`roll.numbers.${c}`)}<input type="number" min="0" required bind:value={typed[c]} /></label>{/each}
@@ -71,6 +71,9 @@
 </Dialog>
 
 <style>
+  .notice {
+    margin-top: 8px;
+  }
   ul {
     margin: 10px 0;
   }

@@ -10,8 +10,17 @@ export class WarningDesk {
   readonly warnings: Warnings;
   #shownID = $state(tab.read(storedAs) ?? '');
 
-  constructor(desk: Desk) {
-    this.warnings = new Warnings(() => desk);
+  constructor(desk: () => Desk) {
+    this.warnings = new Warnings(desk);
+    // The tone sounds once, so that it is never taken for an alarm's.
+    $effect(() => {
+      desk().warningTones = this.asking.map((w) => [`warning/${w.id}/${w.asked}`, 'announced']);
+    });
+  }
+
+  /** The warnings that wait for an answer of the person at this desk. */
+  get asking(): WarningView[] {
+    return this.warnings.list.filter((w) => w.state === 'open' && w.mine && !w.mine.answer);
   }
 
   /** The warnings whose roll this desk may read. */
