@@ -35,7 +35,7 @@
     background: var(--warned);
     color: var(--on-warned);
   }
-  .head {
+  .tile .head {
     display: flex;
     align-items: center;
     gap: 0.4em;

@@ -24,8 +24,6 @@ export const isCurrent = (w: WarningView): boolean =>
  */
 export class Warnings {
   #loaded = $state.raw<WarningList>({ warnings: [] });
-  /** Whether a station has answered since the page was opened. */
-  known = $state(false);
   #asked = 0;
   #failures = 0;
   #retry: ReturnType<typeof setTimeout> | undefined;
@@ -74,7 +72,7 @@ export class Warnings {
     clearTimeout(this.#retry);
     const list = await this.#read();
     if (turn !== this.#asked) return;
-    if (list) [this.#loaded, this.known, this.#failures] = [list, true, 0];
+    if (list) [this.#loaded, this.#failures] = [list, 0];
     else if (this.desk().feed.state === 'up') this.#retry = setTimeout(() => void this.load(), wait(++this.#failures, Math.random()));
   }
 

@@ -57,6 +57,7 @@
     padding: 4px 12px;
     font-size: 30px;
     font-weight: 700;
+    line-height: 1.45;
     text-align: right;
   }
   @media (max-height: 600px) {

@@ -48,7 +48,7 @@
   <div class="foot" class:settled>
     <StepBar>
       <Unheard {sound} />
-      <p class="quiet">{say(w.terms.level === 'red' || w.terms.calls ? 'warned.or_call' : 'warned.or_silent')}</p>
+      <p class="quiet">{say('warned.or_again')}</p>
       <button type="button" class="act big" onclick={() => answer('got_it')}>{say('warned.got_it')}</button>
       {#if villages.length}<button type="button" class="plain" onclick={() => answer('away')}>{say('warned.away')}</button>{/if}
     </StepBar>
@@ -75,6 +75,7 @@
   }
   h1 {
     font-size: 34px;
+    word-break: keep-all;
     line-height: 1.25;
   }
   .body {
