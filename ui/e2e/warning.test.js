@@ -1,0 +1,144 @@
+// The flood night in a real county. The township's centre warns 辛屯村, which has a box, and 张永村, which has none.
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { test } from 'node:test';
+import { violations } from './axe.js';
+import { agree } from './enrol.js';
+import { front, raise } from './front.js';
+import { assertFrame } from './inview.js';
+import { inSmallCounty, narrow, onDuty } from './seats.js';
+import { shot } from './shots.js';
+
+const order = '早上 6 点前，全村转移到安置点。不要走河堤。';
+const largeText = { width: 277, height: 492 };
+
+const button = (within, name) => within.getByRole('button', { name, exact: typeof name === 'string' });
+const ringing = (phone) => phone.getByRole('alertdialog', { name: '洪水红色预警' });
+const sounds = (page, tone) => page.waitForFunction((t) => document.documentElement.dataset.tone === t, tone);
+const field = (phone, name) => phone.getByRole('textbox', { name: new RegExp(`^${name}`) });
+
+/** Checks a phone's screen in large text and at the usual size. */
+async function look(phone, name, locators) {
+  for (const viewport of [largeText, narrow.viewport]) {
+    await phone.setViewportSize(viewport);
+    await shot(phone, name);
+    await assertFrame(phone, 'phone', locators);
+  }
+  assert.deepEqual(await violations(phone), []);
+}
+
+async function passOn(desk) {
+  await button(desk.getByRole('banner'), /^更多/).click();
+  await button(desk, '转发预警').click();
+  const form = desk.getByRole('dialog', { name: '转发预警' });
+  for (const village of [/^辛屯村/, /^张永村/]) await form.getByRole('checkbox', { name: village }).check();
+  await form.getByLabel('灾害种类').selectOption('flood');
+  await form.getByRole('radio', { name: '红色' }).check();
+  await form.getByLabel('发布单位').fill('县防汛抗旱指挥部');
+  await form.getByLabel('要村里做什么').fill(order);
+  await form.getByRole('checkbox', { name: /^要转移/ }).check();
+  await button(form, '下一步').click();
+  await form.getByText('要叫 2 个村的 2 个人').waitFor();
+  await button(form, '发出预警').click();
+}
+
+inSmallCounty((seats) => {
+  test('a red warning is answered by a phone and by hand, and numbers given at a cut-off box arrive later', { timeout: 600_000 }, async () => {
+    const { county } = seats;
+    const admin = await county.as();
+    await admin.post('/v1/people', { name: '任桂花', home: 'xinzhuang', grants: [{ role: 'reporter' }], phone: '13900001001', lifeline: '河边第三家' });
+    await admin.post('/v1/people', { name: '郭长顺', home: 'zhangyong', grants: [{ role: 'village_cadre' }], phone: '13900001002' });
+    const desk = await seats.desk('township-qi');
+    const tian = await seats.phone('cadre-tian', { station: 'xinzhuang' });
+    const guo = await seats.page(narrow);
+    await guo.goto((await county.invitation('hancun-post', '郭长顺')).link);
+    await agree(guo);
+    await guo.goto(county.at('hancun-post', '/patrol'));
+    await onDuty(guo);
+    const kiosk = await seats.kiosk({ viewport: { width: 1024, height: 768 } });
+
+    await passOn(desk);
+    const roll = desk.getByRole('main', { name: '叫应名单' });
+    await roll.getByText('还有 2 个村没叫应').waitFor();
+
+    // The kiosk shows it beside its buttons, and takes no answer.
+    await button(kiosk, '大字').click();
+    const shown = button(kiosk, /洪水红色预警/);
+    await assertFrame(kiosk, 'kiosk', [shown, front(kiosk), button(kiosk, /紧急求助/)]);
+    await shown.getByText(order).waitFor();
+    await shot(kiosk, 'kiosk');
+    await shown.click();
+    await kiosk.getByRole('article').getByText(/县防汛抗旱指挥部/).waitFor();
+    assert.equal(await button(kiosk, /收到|上门/).count(), 0);
+    await button(kiosk, /返回/).click();
+
+    // One cadre answers, and the other is away: his village heads the roll.
+    await sounds(tian, 'first');
+    await look(tian, 'rings', [ringing(tian).getByText(order), button(tian, '收到'), button(tian, '我不在村里')]);
+    await button(ringing(tian), '收到').click();
+    await button(ringing(guo), '我不在村里').click();
+    await guo.getByText('您说了不在村里').waitFor();
+    await look(guo, 'away', [button(guo, '收到'), guo.getByRole('link', { name: '打给乡里 齐主任' })]);
+    await roll.getByText('还有 1 个村没叫应').waitFor();
+    await roll.getByRole('list', { name: '没叫应的村' }).getByRole('listitem').filter({ hasText: '张永村' }).getByText('郭长顺：说不在村里').waitFor();
+    await shot(desk, 'roll');
+
+    for (const [name, n] of [['应转移', '412'], ['已转移', '96'], ['要帮忙', '6']]) await field(tian, name).fill(n);
+    await button(tian, '报上去').click();
+    const total = roll.getByRole('region', { name: '转移合计' });
+    await total.getByText('96', { exact: true }).waitFor();
+    await tian.getByText('田守业已报').waitFor();
+    await look(tian, 'numbers', [field(tian, '要帮忙'), button(tian, '报上去')]);
+
+    await button(tian, /还有 1 户要上门叫/).click();
+    await tian.getByRole('checkbox', { name: /任桂花 河边第三家/ }).check();
+    await shot(tian, 'doors');
+    await button(tian, '关闭').click();
+    await button(tian, /名单上的都叫过了/).waitFor();
+    assert.doesNotMatch(await tian.evaluate(() => JSON.stringify([localStorage, sessionStorage])), /任桂花|河边第三家|13900001001/);
+
+    // The desk sends somebody to the silent village, who finds its people.
+    for (const step of ['派人上门', '人叫到了']) {
+      await button(roll, new RegExp(`^${step} 张永村`)).click();
+      await button(desk.getByRole('dialog'), '是，记下').click();
+    }
+    await roll.getByText('2 个村都叫应了').waitFor();
+    await roll.getByText(/1 个是人工记的/).waitFor();
+
+    // An alarm rings at the desk that shows the roll, and covers the cadre's numbers without losing what he has typed.
+    await field(tian, '已转移').fill('300');
+    await desk.evaluate(() => delete document.documentElement.dataset.tone);
+    await raise(kiosk, 'fire');
+    await button(kiosk, '回首页').click();
+    await button(desk, '1 件警情等着处理').waitFor();
+    await desk.waitForFunction(() => ['first', 'assigned'].includes(document.documentElement.dataset.tone));
+    const fire = tian.getByRole('alertdialog', { name: /着火了/ });
+    await button(fire, '去不了').click();
+    await button(fire, /太远/).click();
+
+    // The box loses the township. It takes the numbers, and hands them on when the post is back.
+    await county.kill('hancun-post');
+    await tian.reload();
+    await button(tian, /洪水红色预警/).click();
+    assert.equal(await field(tian, '已转移').inputValue(), '300');
+    await button(tian, /^(报上去|记下，通了就报)$/).click();
+    await tian.getByText('先存在站点，通了自动报').waitFor();
+    await shot(tian, 'cut-off');
+    await county.begin('hancun-post');
+    await total.getByText('300', { exact: true }).waitFor();
+    await tian.getByText('田守业已报').waitFor();
+
+    await button(roll, /^更新或解除/).click();
+    await button(roll, '解除预警').click();
+    await button(desk.getByRole('dialog'), '确定解除').click();
+    await tian.getByText(/预警已在 .* 解除/).waitFor();
+    assert.equal(await button(tian, /上门|叫过了/).count(), 0);
+    await shot(tian, 'ended');
+    await button(kiosk, /洪水红色预警已解除/).waitFor();
+    await shot(kiosk, 'kiosk-ended');
+
+    const [file] = await Promise.all([desk.waitForEvent('download'), button(roll, '导出名单').click()]);
+    assert.match(file.suggestedFilename(), /^叫应名单-洪水红色预警-.*\.xlsx$/);
+    assert.ok((await readFile(await file.path())).includes('xl/worksheets/'), 'it is a workbook');
+  });
+});
