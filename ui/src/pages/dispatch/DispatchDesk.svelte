@@ -50,13 +50,12 @@
   let detail = $state<HTMLElement>();
   let side = $state<HTMLElement>();
 
-  // A page keeps its desk.
-  // svelte-ignore state_referenced_locally
-  const [selection, poller] = [new Selection(desk, close), new CandidatePoller(desk)];
+  // When another person takes over, the desk is replaced and the former one's session ends.
+  const selection = new Selection(() => desk, close);
+  const poller = $derived(new CandidatePoller(desk));
   const board = new WarningDesk(() => desk);
   const chosen = $derived(selection.incident);
-  // svelte-ignore state_referenced_locally
-  const actions = new Actions(desk, () => chosen);
+  const actions = new Actions(() => desk, () => chosen);
   const { act, send, merge, unmerge, step } = actions;
 
   const map = new TeamMap(() => desk, () => (selection.calling ? undefined : chosen));

@@ -10,9 +10,7 @@
   // The number of tasks due today, and the list.
   const { desk, show }: { desk: Desk; show: (id: string) => void } = $props();
 
-  // A page keeps its desk.
-  // svelte-ignore state_referenced_locally
-  const due = new Due(desk.client, false);
+  const due = $derived(new Due(desk.client, false));
   let open = $state(false);
 
   const late = $derived(due.list.filter((d) => d.overdue).length);

@@ -18,9 +18,14 @@ export class Actions {
   #callID: string | undefined;
 
   constructor(
-    private readonly desk: Desk,
+    private readonly current: () => Desk,
     private readonly chosen: () => Shown | undefined,
   ) {}
+
+  /** The desk is replaced when another person takes over. */
+  private get desk(): Desk {
+    return this.current();
+  }
 
   readonly act = (does: ActionButton['does'], call?: string): void => {
     const i = this.chosen();

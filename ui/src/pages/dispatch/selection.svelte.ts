@@ -26,13 +26,18 @@ export class Selection {
 
   /** changed is called before another incident is shown. */
   constructor(
-    private readonly desk: Desk,
+    private readonly current: () => Desk,
     private readonly changed: () => void,
   ) {
     this.#keepAcrossReloads();
     this.#followRaised();
     this.#followMerges();
     this.#takeNewAlarms();
+  }
+
+  /** The desk is replaced when another person takes over. */
+  private get desk(): Desk {
+    return this.current();
   }
 
   select(id: string, why?: ReadReason): void {
@@ -92,7 +97,7 @@ export class Selection {
 
   /** Opening a sealed incident is recorded, so only a person does that. The start page's small desk shows whatever there is. */
   #takeNewAlarms(): void {
-    const { county } = this.desk;
+    const county = $derived(this.desk.county);
     const isUnsealed = (i: Shown): boolean => !i.sealed && !county.category(i.category)?.sealed;
     let known = new Set<string>();
     $effect(() => {

@@ -1,0 +1,15 @@
+import { expect, test, vi } from 'vitest';
+import type { Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { Actions } from './actions.svelte';
+
+// The page stays when another person takes over, but its desk is replaced. The former desk's session has ended.
+test('an action is sent by whoever is at the desk now', () => {
+  const [former, present] = [{ decide: vi.fn() }, { decide: vi.fn() }];
+  let desk = former;
+  const actions = new Actions(() => desk as unknown as Desk, () => ({ id: 'fire' }) as Shown);
+  desk = present;
+  actions.act('archived');
+  expect(former.decide).not.toHaveBeenCalled();
+  expect(present.decide).toHaveBeenCalledOnce();
+});
