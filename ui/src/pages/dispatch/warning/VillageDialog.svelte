@@ -62,7 +62,7 @@
   {#if warning.terms.move}
     <form onsubmit={submit}>
       <div class="beside">
-        {#each columns as c (c)}<label>{say(`roll.numbers.${c}`)}<input type="number" min="0" required bind:value={typed[c]} /></label>{/each}
+        {#each columns as c (c)}<label>{say(`roll.numbers.${c}`)}<input type="number" min="0" max={c === 'to_move' ? undefined : typed.to_move} required bind:value={typed[c]} /></label>{/each}
       </div>
       <Trouble said={trouble} />
       <button disabled={busy}>{say('roll.numbers.save')}</button>

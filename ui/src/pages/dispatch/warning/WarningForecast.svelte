@@ -14,8 +14,12 @@
   <div class="card">
     {#if isChange}<p>{say(f.asks_again ? 'roll.forecast.asks_again' : 'roll.forecast.answers_stay')}</p>{/if}
     <h3>{say('roll.forecast.people', { villages: f.villages, n: f.people })}</h3>
-    <p>{say(`roll.forecast.way.${f.way}`)}</p>
-    {#if f.way !== 'page' && f.people}<p>{f.seconds ? say('roll.forecast.time', means) : say('roll.forecast.means', means)}</p>{/if}
+    {#if f.way !== 'page' && f.lines + f.modems === 0}
+      <p><strong>{say('roll.forecast.no_means')}</strong></p>
+    {:else}
+      <p>{say(`roll.forecast.way.${f.way}`)}</p>
+      {#if f.way !== 'page' && f.people}<p>{say(f.seconds ? 'roll.forecast.time' : 'roll.forecast.means', means)}</p>{/if}
+    {/if}
   </div>
   {#if f.lacks}<p class="notice">{f.lacks[chosen.language]}</p>{/if}
   {#if f.nobody?.length}

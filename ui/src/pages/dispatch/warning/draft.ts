@@ -11,7 +11,6 @@ const hour = 3_600_000;
 /** A station takes no warning that lasts longer, in ms. */
 export const longest = 7 * 24 * hour;
 
-// eslint-disable-next-line @typescript-eslint/consistent-type-definitions -- Draft needs an index signature, which an interface lacks
 export type Fields = {
   /** Set by the first attempt to send, and kept for each retry. */
   id: string;

@@ -8,7 +8,8 @@ import { say } from '../../../words/words.svelte';
 /** What a desk can note by hand. The last two are answers. */
 export type ByHand = 'send' | 'rang' | 'found';
 
-export const figure = (n: number): string => n.toLocaleString('en');
+const thousands = new Intl.NumberFormat('en');
+export const figure = (n: number): string => thousands.format(n);
 
 export const isSilent = (r: WarningRow): boolean => r.state === 'silent' || r.state === 'nobody';
 const helpOf = (r: WarningRow): number => r.numbers?.need_help ?? 0;
