@@ -18,6 +18,9 @@ func (replayCmd) Help() string {
 devices listen. You can watch on /kiosk, /patrol and /dispatch. The command checks the scenario's expectations; if one fails,
 the exit code is 1.
 
+hive replay flood plays a night with a flood warning; watch its roll on /dispatch. It gives two of the demo's people the numbers
+of simulated telephones, which they keep.
+
 hive replay month plays a month's events in order, but not at their real times. The county's clocks do not move, so nothing
 becomes overdue. In the source tree, make month plays it in virtual time.`
 }

@@ -32,6 +32,7 @@ type player struct {
 	listening sync.WaitGroup
 
 	incident     alerts.IncidentID
+	warning      *playedWarning
 	expectSilent []string // devices that must not sound for the incident until the next step
 	sent         []sentEvent
 	failures     []string
@@ -106,6 +107,9 @@ func (p *player) step(ctx context.Context, k int, st step) error {
 		name = x.Name
 	}
 	fmt.Fprintf(p.out, "%s    %s@%s: %s  %s\n", at, name, p.stationName(st.Station), st.Do, st.Say)
+	if st.isOfWarning() {
+		return p.warningStep(ctx, k, st)
+	}
 	if st.Do == doPosition {
 		if err := p.devices[st.By].moveTo(*p.scenario.Places[st.Place].Point); err != nil {
 			p.fail("step %d: %v", k+1, err)
@@ -233,10 +237,7 @@ func describeKept(k api.Kept) string {
 
 // expect checks what a step expects.
 func (p *player) expect(ctx context.Context, st step, taken api.Submitted, begin time.Time) {
-	limit := time.Duration(st.Expect.Within)
-	if limit == 0 {
-		limit = expectTimeout
-	}
+	limit := st.Expect.limit()
 	alarmed := func(support *alerts.Hash) func(*device) (time.Time, string, bool) {
 		return func(d *device) (time.Time, string, bool) {
 			s, ok := d.findAlarm(p.incident, support)
@@ -354,8 +355,11 @@ func (p *player) summary(ctx context.Context, took time.Duration) error {
 			sounded++
 		}
 	}
-	fmt.Fprintf(p.out, "\nplayed in %s: %d events accepted, %d recorded; %d of %d devices sounded; incident %s\n",
-		took.Round(time.Second), len(p.sent), recorded, sounded, len(p.devices), p.incident)
+	outcome := fmt.Sprintf("%d events accepted, %d recorded; %d of %d devices sounded; incident %s", len(p.sent), recorded, sounded, len(p.devices), p.incident)
+	if p.incident == "" && p.warning != nil {
+		outcome = "warning " + p.warning.ID
+	}
+	fmt.Fprintf(p.out, "\nplayed in %s: %s\n", took.Round(time.Second), outcome)
 	if n := len(p.failures); n > 0 {
 		return fmt.Errorf("%d of the scenario's expectations failed:\n  %s", n, strings.Join(p.failures, "\n  "))
 	}

@@ -1,5 +1,5 @@
-// Package replay plays a scenario against a running demo county and checks its expectations: a story of one incident, or
-// a month. It never starts a station or moves its clocks.
+// Package replay plays a scenario against a running demo county and checks its expectations: a story of one incident or
+// warning, or a month. It never starts a station or moves its clocks.
 //
 // It must do nothing that a page could not do: people sign in, their devices listen, and all goes through package client.
 package replay

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -51,7 +52,7 @@ type step struct {
 	Say     string         `yaml:"say"` // text that is printed
 	By      string         `yaml:"by"`  // a person's id, or kiosk
 	Station string         `yaml:"station"`
-	Do      string         `yaml:"do"`    // alert, position, divide, tell, or the kind of an event
+	Do      string         `yaml:"do"`    // alert, position, divide, tell, the kind of an event, or a step of a warning
 	Place   string         `yaml:"place"` // one of places; for position, and for a body that takes a place
 	Ago     duration       `yaml:"ago"`   // how long before now, in real time, a clue or last_seen says that the person was seen
 	Body    map[string]any `yaml:"body"`
@@ -60,16 +61,19 @@ type step struct {
 
 // expectation is what a step must bring about. Devices are ids of people, or kiosk:STATION.
 type expectation struct {
-	HeardBy   []string      `yaml:"heard_by"`   // have sounded for the incident by then
-	Silent    []string      `yaml:"silent"`     // must not sound for it until the next step
-	Support   []string      `yaml:"support"`    // have sounded for this call for support
-	StoodDown []string      `yaml:"stood_down"` // were told that the alarm has ended
-	Status    string        `yaml:"status"`     // what the person sees as the incident's status
-	Refused   string        `yaml:"refused"`    // the code of the problem that the step must get
-	Shown     []teamView    `yaml:"shown"`      // what people are shown of the search
-	Bulletin  *bulletinView `yaml:"bulletin"`   // what the step's station shows in public
-	Within    duration      `yaml:"within"`     // real time for all of the above; 3s if left out
+	HeardBy   []string          `yaml:"heard_by"`   // have sounded for the incident by then
+	Silent    []string          `yaml:"silent"`     // must not sound for it until the next step
+	Support   []string          `yaml:"support"`    // have sounded for this call for support
+	StoodDown []string          `yaml:"stood_down"` // were told that the alarm has ended
+	Status    string            `yaml:"status"`     // what the person sees as the incident's status; in a step of a warning, its state
+	Refused   string            `yaml:"refused"`    // the code of the problem that the step must get
+	Shown     []teamView        `yaml:"shown"`      // what people are shown of the search
+	Bulletin  *bulletinView     `yaml:"bulletin"`   // what the step's station shows in public
+	Roll      map[string]string `yaml:"roll"`       // by village: its row on the warning's roll, as describeRow says it
+	Within    duration          `yaml:"within"`     // real time for all of the above; 3s if left out
 }
+
+func (e expectation) limit() time.Duration { return cmp.Or(time.Duration(e.Within), expectTimeout) }
 
 func (e expectation) people() [][]string {
 	out := [][]string{e.HeardBy, e.Silent, e.Support, e.StoodDown}
@@ -165,13 +169,13 @@ func parseScenario(b []byte) (*scenario, error) {
 		}
 		s.Places[name] = at
 	}
-	raised := false
+	raised, warned := false, false
 	for k, st := range s.Steps {
 		where := fmt.Sprintf("step %d (%s)", k+1, st.At)
 		if k > 0 && st.At < s.Steps[k-1].At {
 			bad("%s is earlier than the step before it", where)
 		}
-		if err := s.checkStep(st, raised); err != nil {
+		if err := s.checkStep(st, raised, warned); err != nil {
 			bad("%s: %w", where, err)
 		}
 		for _, v := range st.Expect.Shown {
@@ -179,12 +183,12 @@ func parseScenario(b []byte) (*scenario, error) {
 				bad("%s: %w", where, err)
 			}
 		}
-		raised = raised || st.Do == doAlert
+		raised, warned = raised || st.Do == doAlert, warned || st.Do == doWarn
 	}
 	return &s, errors.Join(errs...)
 }
 
-func (s *scenario) checkStep(st step, raised bool) error {
+func (s *scenario) checkStep(st step, raised, warned bool) error {
 	place, known := s.Places[st.Place]
 	switch _, kind := alerts.NewBody(alerts.Kind(st.Do)); {
 	case st.Place != "" && !known:
@@ -203,10 +207,15 @@ func (s *scenario) checkStep(st step, raised bool) error {
 			return errors.New("a position step needs a place with lon and lat")
 		}
 		return nil
-	case st.Do == doAlert:
+	case st.Do == doAlert, st.Do == doPhone, st.Do == doWarn:
+		return nil
+	case st.isOfWarning():
+		if !warned {
+			return errors.New("the step needs a warning; put a warn step before it")
+		}
 		return nil
 	case !kind && st.Do != doDivide || st.Do == string(alerts.KindRaised) || st.Do == string(alerts.KindReceipts):
-		return fmt.Errorf(`"do" cannot be %q; use alert, position, divide, tell, or a kind of event that people send, such as accepted`, st.Do)
+		return fmt.Errorf(`"do" cannot be %q; use alert, position, divide, tell, phone, warn, answer, numbers, end, or a kind of event that people send, such as accepted`, st.Do)
 	case !raised:
 		return errors.New("the step needs an incident; put an alert step before it")
 	}

@@ -49,6 +49,7 @@ func TestScenariosAreReadStrictly(t *testing.T) {
 		{"a station's own kind", head + raise + `  - {at: "00:00:00", by: a, station: s, do: receipts}`, "receipts"},
 		{"nobody", head + `  - {at: "00:00:00", do: alert}`, `"by" and "station"`},
 		{"nothing raised", head + `  - {at: "00:00:00", by: a, station: s, do: accepted}`, "needs an incident"},
+		{"nothing passed on", head + raise + `  - {at: "00:00:00", by: a, station: s, do: answer}`, "needs a warning"},
 		{"position of a grid", head + `  - {at: "00:00:00", by: a, station: s, do: position, place: p}`, "lon and lat"},
 		{"division of nothing", head + `  - {at: "00:00:00", by: a, station: s, do: divide}`, "needs an incident"},
 		{"ago of an answer", head + raise + `  - {at: "00:00:00", by: a, station: s, do: accepted, ago: 1m}`, `"ago" is allowed only`},
