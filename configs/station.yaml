@@ -68,10 +68,12 @@ rules: ""
 #   # The most that its SIM card sends in a day.
 #   sms_per_day: 200
 #   calls_per_day: 30
+#   # A warning's own budget: texts, and as many calls by the modem. /manual/warnings explains it.
+#   per_warning: 600
 #   # The police post's duty telephone: texted and called when an alarm that was raised here reaches no post.
 #   duty_number: "0316 6620110"
 #   # A PBX or voice gateway that makes many calls at once; only at police posts and centres. /manual/line has all its keys.
-#   sip: {gateway: 192.168.1.20, lines: 30, calls_per_day: 300}
+#   sip: {gateway: 192.168.1.20, lines: 30, calls_per_day: 300, per_warning: 3000}
 #   # Numbers that replace the register's; only at police posts and centres, readable by the station alone (0600).
 #   # List each person at one station only, with webhook (a name that the receiver knows), sms (a number) or both.
 #   #   people:
@@ -84,8 +86,8 @@ rules: ""
 #   webhook_secret: /etc/hive/webhook.secret
 #   # Files with the address of a group's robot in 企业微信, 钉钉 or 飞书, and on a second line its signing secret.
 #   robots: [/etc/hive/village-group.robot]
-#   # A village's own loudspeaker: red alarms only, never for a drill or for the police alone. The command gets a WAV
-#   # file on its standard input.
+#   # A village's own loudspeaker: red alarms and red warnings only, never for a drill or for the police alone. The
+#   # command gets a WAV file on its standard input.
 #   loudspeaker: [aplay, -q]
 
 # How buttons, sensors and cameras reach this station; both are off unless set. /manual/inputs explains them.
