@@ -142,14 +142,14 @@ func (*WarningSet) change(d *Directory, now Line, _ Ref) {
 	}
 }
 
-// WarningAnswered is a person's answer for his villages, or what a desk has done about one by hand. The answer of a township's
-// person names no village.
+// WarningAnswered is a person's answer for his villages, or what a desk has done about one by hand.
 type WarningAnswered struct {
 	Warning  string   `cbor:"1,keyasint" json:"warning"`
 	Version  uint64   `cbor:"2,keyasint" json:"version"` // that he was told
 	Villages []string `cbor:"3,keyasint,omitempty" json:"villages,omitempty"`
 	Answer   string   `cbor:"4,keyasint" json:"answer"`
 	Way      string   `cbor:"5,keyasint" json:"way"`
+	Told     []string `cbor:"6,keyasint,omitempty" json:"told,omitempty"` // his township's villages that were silent, and still are
 }
 
 // Kind names the body's kind.
@@ -161,7 +161,7 @@ func (*WarningAnswered) change(*Directory, Line, Ref) {}
 
 func (b *WarningAnswered) check(p *problems) {
 	p.warning(b.Warning)
-	p.villages(b.Villages)
+	p.villages(slices.Concat(b.Villages, b.Told))
 	answers := slices.Concat(ownAnswers, deskAnswers)
 	p.bad(!slices.Contains(answers, b.Answer), "answer %.40q: want one of %s", b.Answer, join(answers))
 	p.required("way", b.Way, maxID)

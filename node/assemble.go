@@ -147,7 +147,9 @@ func (n *Node) newBells(env Environment) {
 		Self: n.identity.Who, Now: n.peer.Now, Keyring: n.keyring, County: n.county, People: n.people, View: n.view, Door: n.door,
 		PagesOf: n.phoneFinder().PagesOf,
 	})
-	n.warnings = warning.New(warning.Config{Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, LineLacks: n.phrases.LacksForWarning, Log: n.log})
+	n.warnings = warning.New(warning.Config{
+		Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, DutyNumber: n.cfg.Notifiers.DutyNumber, LineLacks: n.phrases.LacksForWarning, Log: n.log,
+	})
 	n.pusher = push.New(push.Config{
 		Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
 	})

@@ -63,6 +63,7 @@ var readingRoutes = []string{
 	"/v1/bulletins/{station}?manage=true",
 	"/v1/stations/{station}/status", "/v1/stations/{station}/log", "/v1/stations/{station}/bundle",
 	"/v1/upgrade",
+	"/v1/warnings", "/v1/warnings/villages", "/v1/warnings/{id}/roll", "/v1/warnings/{id}/roll.xlsx", "/v1/warnings/{id}/doors",
 	"/v1/stations/{station}/line/test", "/v1/stations/{station}/modem/test",
 }
 
@@ -78,8 +79,9 @@ var invitedRoutes = []string{"/v1/held", "/v1/enrolments/look", "/v1/slips", "/v
 // previewRoutes are the POSTs that say which incidents a new text would affect, with the route that has the present one.
 var previewRoutes = map[string]string{"/v1/rules/check": "/v1/rules/text", "/v1/rules/form": "/v1/rules/text", "/v1/territory/check": "/v1/territory"}
 
-// unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key, slip, modem, line or communication test.
-var unansweredRoutes = []string{"/v1/changes/{index}/undo", "/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}", "/v1/slips", "/v1/stations/{station}/line/test", "/v1/stations/{station}/modem/test"}
+// unansweredRoutes refuse everybody in this story, which has no map, recorded phrase, security key, slip, modem, line, warning or communication test.
+var unansweredRoutes = []string{"/v1/changes/{index}/undo", "/v1/incidents/{id}/test", "/v1/incidents/{id}/test.csv", "/v1/map/{id}", "/v1/people/{person}/key", "/v1/phrases/{phrase}", "/v1/slips", "/v1/stations/{station}/line/test", "/v1/stations/{station}/modem/test",
+	"/v1/warnings/{id}/roll", "/v1/warnings/{id}/roll.xlsx", "/v1/warnings/{id}/doors"}
 
 // writingRoutes change something, and answer with no more than how that went.
 var writingRoutes = []string{
@@ -103,6 +105,7 @@ var writingRoutes = []string{
 	"/v1/incidents/{id}/covered",
 	"/v1/upgrade", "/v1/upgrade/release",
 	"/v1/clock",
+	"/v1/warnings", "/v1/warnings/forecast", "/v1/warnings/{id}", "/v1/warnings/{id}/steps", "/v1/warnings/{id}/answers", "/v1/warnings/{id}/numbers",
 }
 
 // finder is a person, a disk or a log.

@@ -213,6 +213,13 @@ var limitSources = map[string]string{
 	"requests of waiting boxes from one address, at a post": "node/internal/pairing sourceRate sourceBurst maxOpenPerSource",
 	"requests of all waiting boxes at a post":               "node/internal/pairing maxOpen",
 
+	"villages of one warning":                           "alerts MaxWarningVillages",
+	"the issuer of a warning, and what to do":           "alerts maxIssuer maxLine",
+	"the time until a warning expires":                  "node/internal/warning maxDuration",
+	"each of a village's three numbers":                 "alerts maxHeadCount",
+	"answers and numbers of one person for one warning": "node/internal/warning maxChanges",
+	"warnings that are over":                            "alerts maxWarningsOver WarningKeptFor",
+
 	"stations linked to one relay":                                "cluster/internal/relay maxLinks",
 	"streams that a box opens through a relay":                    "cluster/internal/relay boxStreams boxStreamsTo boxOpensASec",
 	"bytes that a box sends to a relay":                           "cluster/internal/relay boxBytesASec boxPacketsASec",

@@ -49,7 +49,7 @@ type ReadView struct {
 	Name     string            `json:"name,omitempty" doc:"the reader's, if you may know it"`
 	Roles    []alerts.Role     `json:"roles,omitempty" doc:"the reader's now"`
 	Station  alerts.StationID  `json:"station" doc:"where it was read"`
-	Why      alerts.ReadReason `json:"why" enum:"handling,check,audit,requested,alarm,sent,maintain,unstated,listed"`
+	Why      alerts.ReadReason `json:"why" enum:"handling,check,audit,requested,alarm,sent,maintain,unstated,listed,warning"`
 	Incident alerts.IncidentID `json:"incident,omitempty"`
 	Number   string            `json:"number,omitempty" doc:"what people call the incident by"`
 	Person   alerts.PersonID   `json:"person,omitempty" doc:"whose entry; without incident, person and listed it was the list of reads"`

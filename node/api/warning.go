@@ -43,7 +43,7 @@ type WarningDuty struct {
 	Answer   string         `json:"answer,omitempty" enum:"got_it,away" doc:"absent: he has yet to answer"`
 	Villages []DutyVillage  `json:"villages,omitempty" doc:"those for which he is responsible"`
 	Silent   []string       `json:"silent,omitempty" doc:"for a township's person: the names of its villages that have not answered"`
-	Township *WarningPerson `json:"township,omitempty" doc:"whom to ring at the township; absent where this station does not hold the number"`
+	Township *WarningPerson `json:"township,omitempty" doc:"whom to ring at the township; at a box, its duty number; absent if there is none"`
 }
 
 // DutyVillage is a village of a responsible person.
@@ -115,7 +115,7 @@ type WarningPerson struct {
 	Phone  string      `json:"phone,omitempty"`
 	Role   alerts.Role `json:"role" doc:"village_cadre or grid_leader; of a township, township_centre or dispatcher"`
 	Answer string      `json:"answer,omitempty" enum:"got_it,away"`
-	Tries  int         `json:"tries,omitempty" doc:"by the warning's strongest way, since the desk last had them called again"`
+	Tries  int         `json:"tries,omitempty" doc:"by the warning's strongest way, since his latest answer, or since the desk had everybody called again"`
 	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting" doc:"how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it"`
 	LastAt time.Time   `json:"last_at,omitzero"`
 }
@@ -168,6 +168,7 @@ type WarningNumbersRequest struct {
 	ToMove   int    `json:"to_move"`
 	Moved    int    `json:"moved"`
 	NeedHelp int    `json:"need_help"`
+	Waited   int    `json:"waited,omitempty" minimum:"0" maximum:"604800" doc:"seconds for which a phone without a link has kept them; numbers that were given since still count"`
 }
 
 // WarningDoor is a lifeline household to knock at.

@@ -22,6 +22,7 @@ import (
 var residentOperations = map[string]bool{
 	raiseID: true, actID: true, photoID: true, showPhotoID: true, signOutID: true,
 	"get-incident": true, "get-event": true, "who-am-i": true, activeID: true, mediatorsID: true, bulletinID: true,
+	listWarningsID: true,
 }
 
 // residentLimit limits what residents' phones send. A phone can forget its secret and be a new one, so that there is a

@@ -267,6 +267,19 @@ func routeTable() map[string]routeRow {
 		"POST /v1/inputs":         same(`{"name":"x","station":"x","category":"fire"}`, admins),
 		"POST /v1/inputs/{input}": same(`{"do":"test"}`, admins),
 
+		// The room decides who may do what with a warning: see TestWhoMayDoWhatWithAWarning.
+		"GET /v1/warnings":                same("", reports),
+		"GET /v1/warnings/villages":       same("", signed),
+		"POST /v1/warnings/forecast":      same(`{}`, signed),
+		"POST /v1/warnings":               same(`{}`, signed),
+		"POST /v1/warnings/{id}":          same(`{}`, signed),
+		"POST /v1/warnings/{id}/steps":    same(`{}`, signed),
+		"GET /v1/warnings/{id}/roll":      same("", signed),
+		"GET /v1/warnings/{id}/roll.xlsx": same("", signed),
+		"POST /v1/warnings/{id}/answers":  same(`{}`, signed),
+		"POST /v1/warnings/{id}/numbers":  same(`{}`, signed),
+		"GET /v1/warnings/{id}/doors":     same("", signed),
+
 		"GET /v1/upgrade":            same("", admins),
 		"POST /v1/upgrade":           same(`{"order":"stop"}`, admins),
 		"POST /v1/upgrade/release":   same("x", admins),

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"net/http"
@@ -10,7 +11,10 @@ import (
 	"hivemesh/node/sheet"
 )
 
-const warningsPath = "/v1/warnings"
+const (
+	warningsPath   = "/v1/warnings"
+	listWarningsID = "list-warnings"
+)
 
 // warnings passes warnings on to villages and keeps their rolls. It decides who may do and see what.
 type warnings interface {
@@ -28,6 +32,10 @@ type warnings interface {
 }
 
 type warningServer struct{ warnings warnings } // warnings may be nil
+
+type listWarningsInput struct {
+	Home alerts.StationID `query:"home" maxLength:"96" doc:"the station of the village whose warnings are wanted, as a resident's code names it; absent: your own"`
+}
 
 type warningInput struct {
 	ID string `path:"id" maxLength:"36" doc:"an id of GET /v1/warnings"`
@@ -78,7 +86,7 @@ func withWarnings[I, B any](s warningServer, f func(context.Context, alerts.Subj
 
 func (s warningServer) routes(r *router) {
 	const tag, desk, one = "warnings", "Requires a dispatcher or centre at a police post or centre, within the role's area. ", warningsPath + "/{id}"
-	add(r, signedIn, get(warningsPath, "list-warnings", "List the warnings that concern you", tag), withWarnings(s, s.list))
+	add(r, signedIn, get(warningsPath, listWarningsID, "List the warnings that concern you", tag), withWarnings(s, s.list))
 	add(r, signedIn, withDoc(get(warningsPath+"/villages", "warning-villages", "List the villages that you may warn", tag), desk), withWarnings(s, s.villages))
 	add(r, signedIn, withDoc(post(warningsPath+"/forecast", "forecast-warning", "Ask whom a warning would reach, and how soon", 200, tag),
 		desk+"It changes nothing."), withWarnings(s, s.forecast))
@@ -96,7 +104,8 @@ func (s warningServer) routes(r *router) {
 		"For the village's cadres and grid leaders, while a real warning to move is open. Each reading is recorded."), withWarnings(s, s.doors))
 }
 
-func (s warningServer) list(_ context.Context, who alerts.Subject, _ *struct{}) (api.WarningList, error) {
+func (s warningServer) list(_ context.Context, who alerts.Subject, in *listWarningsInput) (api.WarningList, error) {
+	who.Home = cmp.Or(in.Home, who.Home)
 	return s.warnings.List(who), nil
 }
 

@@ -28,6 +28,7 @@ type Devices struct {
 	Notifiers struct {
 		SMS         string   `yaml:"sms,omitempty"`
 		SMSPerDay   *int     `yaml:"sms_per_day,omitempty"`
+		PerWarning  *int     `yaml:"per_warning,omitempty"`
 		CallsPerDay *int     `yaml:"calls_per_day,omitempty"`
 		Loudspeaker []string `yaml:"loudspeaker,omitempty"`
 	} `yaml:"carriers,omitempty"`
@@ -38,6 +39,7 @@ func DevicesOf(c Station) Devices {
 	d := Devices{HTTP: c.HTTP, Mesh: c.Mesh, Kiosk: c.Kiosk, Power: c.Power, Log: c.Log}
 	to, from := &d.Notifiers, c.Notifiers
 	to.SMS, to.SMSPerDay, to.CallsPerDay, to.Loudspeaker = from.SMS, from.SMSPerDay, from.CallsPerDay, from.Loudspeaker
+	to.PerWarning = from.PerWarning
 	return d
 }
 
@@ -63,6 +65,7 @@ func WithDevices(c Station) (Station, error) {
 	c.Power, c.Log = cmp.Or(d.Power, c.Power), cmp.Or(d.Log, c.Log)
 	to, from := &c.Notifiers, d.Notifiers
 	to.SMS, to.SMSPerDay, to.CallsPerDay = cmp.Or(from.SMS, to.SMS), cmp.Or(from.SMSPerDay, to.SMSPerDay), cmp.Or(from.CallsPerDay, to.CallsPerDay)
+	to.PerWarning = cmp.Or(from.PerWarning, to.PerWarning)
 	if len(from.Loudspeaker) > 0 {
 		to.Loudspeaker = from.Loudspeaker
 	}

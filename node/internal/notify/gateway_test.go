@@ -74,7 +74,12 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 		return sipline.NoAnswer, err
 	}
 	defer g.locked(func() { c.ended, c.said = true, c.said+heard(last) })
-	s.OnState(sipline.Ringing)
+	report := func(state sipline.State) {
+		if s.OnState != nil {
+			s.OnState(state)
+		}
+	}
+	report(sipline.Ringing)
 	for state = sipline.NoAnswer; ; {
 		select {
 		case act := <-c.acts:
@@ -89,9 +94,9 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 				last = s.OnKey(act == '1')
 				return sipline.KeyPressed, nil
 			}
-			s.OnState(sipline.PickedUp)
+			report(sipline.PickedUp)
 		case <-ctx.Done():
-			if state != sipline.NoAnswer {
+			if state != sipline.NoAnswer && s.OnStop != nil {
 				last = s.OnStop()
 			}
 			return state, nil

@@ -11,7 +11,6 @@ import (
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/phrases"
 	"hivemesh/node/internal/sipline"
-	"hivemesh/node/sheet"
 )
 
 // Voice is what the line needs of a phrases.Library.
@@ -107,7 +106,7 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (s sipline.Speec
 	if k, wave := n.calledAbout(from); k != (ladderKey{}) {
 		s = n.speechFor(k, wave, func() {})
 	}
-	if tried := n.cfg.Warnings.TriedAt(sheet.PlainPhone(from)); len(tried) > 0 && s.OnKey == nil { // an open alarm goes first
+	if tried := n.warnedAt(from); len(tried) > 0 && s.OnKey == nil { // an open alarm goes first
 		s = n.warningSpeech(tried[0], func() {})
 	}
 	if forHelp {

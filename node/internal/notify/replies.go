@@ -239,7 +239,7 @@ func (n *Notifier) onCall(ctx context.Context, from string) string {
 }
 
 func (n *Notifier) returnsCall(from string) bool {
-	if len(n.cfg.Warnings.TriedAt(sheet.PlainPhone(from))) > 0 {
+	if len(n.warnedAt(from)) > 0 {
 		return true
 	}
 	n.mu.Lock()

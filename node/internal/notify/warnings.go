@@ -102,6 +102,10 @@ func (n *Notifier) Warn(tries []warning.Try) {
 		switch {
 		case t.Ended:
 			text = t.Text
+		case w.name == api.BySMS && t.ForTownship:
+			text = t.Text + "请回复“收到”。" + t.Link
+		case w.name == api.ByCall && t.ForTownship:
+			text = spoken.Replace(t.Text) + "收到请按1。"
 		case w.name == api.BySMS:
 			text = t.Text + "请回复“收到”，不在村里回“不在”。" + t.Link
 		case w.name == api.ByWebhook:
@@ -253,10 +257,16 @@ func (n *Notifier) answerWarning(ctx context.Context, t warning.Try, here bool, 
 	return err
 }
 
+func (n *Notifier) warnedAt(from string) []warning.Try {
+	number := sheet.PlainPhone(from)
+	return n.cfg.Warnings.TriedAt(func(who alerts.PersonID) bool { return number != "" && n.numberOf(who) == number })
+}
+
 var (
-	saysAway = regexp.MustCompile(`^(收到)?[我人]?不在(村[里子上]?|家)?$|不在村`)
-	// A text that only begins with 收到 is an answer, and may be news too.
-	saysGotIt = regexp.MustCompile(`^(好的?)?[我已]?收到`)
+	// A text with more words than these is an answer, and may be news too.
+	onlyAnswers = regexp.MustCompile(`^(已?收到了?)?([我人]?不在(村[里子上]?|家)?)?$`)
+	saysAway    = regexp.MustCompile(`^(已?收到了?)?[我人]?(不在家?$|不在村)`)
+	saysGotIt   = regexp.MustCompile(`^(好的?)?[我已]?收到`)
 	// These are an alarm's answers too.
 	saysYes = regexp.MustCompile(`(?i)^回?(1|好的?|知道了?|明白了?|ok)$`)
 	saysNo  = regexp.MustCompile(`^回?2$`)
@@ -273,12 +283,12 @@ func (n *Notifier) onWarningText(ctx context.Context, from, body string) (taken 
 	if !away && !here {
 		return false, nil
 	}
-	tried := n.cfg.Warnings.TriedAt(number)
+	tried := n.warnedAt(from)
 	for _, t := range tried {
 		var refused *api.Problem
 		if err := n.answerWarning(ctx, t, !away, api.BySMS); err != nil && !errors.As(err, &refused) {
 			return false, err
 		}
 	}
-	return len(tried) > 0 && (isPlainReply(body) || len([]rune(words)) <= len([]rune("我不在村里")) && away || words == "已收到"), nil
+	return len(tried) > 0 && (isPlainReply(body) || onlyAnswers.MatchString(words)), nil
 }

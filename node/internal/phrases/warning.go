@@ -26,14 +26,14 @@ type namedWord struct {
 
 // warningWords are in the order of the admin's page. Changing a Chinese name makes every county record that word again.
 var warningWords = []namedWord{
-	{WarningKeys, alerts.Text{Zh: "收到请按 1", En: "Keys of a warning"}},
+	{WarningKeys, alerts.Text{Zh: "预警按键提示", En: "Keys of a warning"}},
 	{"warning_red", alerts.Text{Zh: "红色预警", En: "Red warning"}},
 	{"warning_orange", alerts.Text{Zh: "橙色预警", En: "Orange warning"}},
 	{"warning_yellow", alerts.Text{Zh: "黄色预警", En: "Yellow warning"}},
 	{"warning_blue", alerts.Text{Zh: "蓝色预警", En: "Blue warning"}},
 	{WarningMove, alerts.Text{Zh: "组织转移", En: "Move people"}},
 	{WarningSilent, alerts.Text{Zh: "有村没叫应", En: "Villages are silent"}},
-	{WarningNoted, alerts.Text{Zh: "答复已记下", En: "Answer noted"}},
+	{WarningNoted, alerts.Text{Zh: "预警答复已记下", En: "Answer noted"}},
 	{"warning_flood", alerts.Text{Zh: "洪水", En: "Flood"}},
 	{"warning_flash_flood", alerts.Text{Zh: "山洪", En: "Flash flood"}},
 	{"warning_rainstorm", alerts.Text{Zh: "暴雨", En: "Rainstorm"}},

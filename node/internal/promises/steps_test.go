@@ -197,6 +197,7 @@ var (
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
 		alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindStationsSet, alerts.KindListWordsSet, alerts.KindCardsSigned,
 		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped, alerts.KindMaintenanceAsked,
+		alerts.KindWarningSet, alerts.KindWarningAnswered, alerts.KindWarningCounted, alerts.KindWarningTried,
 		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindSectorGiven, alerts.KindWayGiven, alerts.KindStruckOut,
 	}
 	// testedApart need streets, a review group or a bulletin, which this county has not. Packages alerts and node test who learns what.

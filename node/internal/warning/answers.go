@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -32,18 +33,22 @@ func (r *Room) Answer(ctx context.Context, who alerts.Subject, id string, a api.
 		body.Villages, body.Way, known = []string{e.id}, byDesk, e.state == answered
 	} else {
 		d, called := one.dutyOf(who.Person, one.entries())
-		if !called {
+		if !called && !b.hasRung(who.Person) { // else his township's villages have answered meanwhile
 			return api.WarningView{}, notCalled()
 		}
-		for _, e := range d.own {
-			body.Villages = append(body.Villages, e.id)
-		}
-		known = d.answer == a.Answer
+		body.Villages, body.Told, known = ids(d.own), ids(d.silent), !called || d.answer == a.Answer
 	}
 	if known {
 		return r.viewOf(who, id)
 	}
 	return r.add(ctx, who, b, body)
+}
+
+func ids(entries []entry) (out []string) {
+	for _, e := range entries {
+		out = append(out, e.id)
+	}
+	return out
 }
 
 func notCalled() error {
@@ -56,10 +61,7 @@ func (r *Room) add(ctx context.Context, who alerts.Subject, b *book, fact alerts
 		return api.WarningView{}, problem(http.StatusForbidden, "forbidden", "you have changed your answer or numbers too often", "tell the township's desk",
 			"您改的次数太多了。请打电话告诉乡镇，由值班台记下")
 	}
-	if _, err := r.bell.Door.Govern(ctx, who, "", fact); err != nil {
-		return api.WarningView{}, err
-	}
-	return r.viewOf(who, b.Warning)
+	return r.submit(ctx, who, fact)
 }
 
 func (r roll) entry(village string) (entry, bool) {
@@ -80,16 +82,14 @@ func (r *Room) AnswerByPhone(ctx context.Context, who alerts.PersonID, id string
 	return err
 }
 
-// TriedAt returns the open warnings about which a telephone number was texted or called, unanswered ones first.
-func (r *Room) TriedAt(number string) (out []Try) {
-	if number == "" {
-		return nil
-	}
+// TriedAt returns the open warnings about which a telephone's people were texted or called: those that they have not answered, if
+// there are any.
+func (r *Room) TriedAt(telephone func(alerts.PersonID) bool) (out []Try) {
 	var rest []Try
 	for _, b := range r.current() {
 		one := r.rollOf(b)
 		for _, p := range one.plan.people {
-			if p.number != number || !b.open(r.bell.Now()) || !b.hasRung(p.id) {
+			if !b.hasRung(p.id) || !b.open(r.bell.Now()) || !telephone(p.id) {
 				continue
 			}
 			d, called := one.dutyOf(p.id, one.entries())
@@ -125,8 +125,9 @@ func (r *Room) Count(ctx context.Context, who alerts.Subject, id string, n api.W
 	if !ok || !has(e.people, who.Person) && !e.inAreaOf(who) {
 		return api.WarningView{}, notCalled()
 	}
-	body := &alerts.WarningCounted{Warning: id, Village: e.id, ToMove: n.ToMove, Moved: n.Moved, NeedHelp: n.NeedHelp, Order: max(r.bell.Now().UnixMilli(), 1)}
-	if had, ok := b.numbers[e.id]; ok {
+	given := r.bell.Now().Add(-time.Duration(n.Waited) * time.Second)
+	body := &alerts.WarningCounted{Warning: id, Village: e.id, ToMove: n.ToMove, Moved: n.Moved, NeedHelp: n.NeedHelp, Order: given.UnixMilli()}
+	if had, ok := b.numbers[e.id]; ok && (n.Waited == 0 || had.by == who.Person) {
 		body.Order = max(body.Order, had.Order+1)
 	}
 	return r.add(ctx, who, b, body)

@@ -52,6 +52,8 @@ func (r Result) weight() int {
 
 func (r Result) counts() bool { return r.weight() >= Failed.weight() }
 
+func (r Result) wentOut() bool { return r.weight() > Failed.weight() }
+
 // lacksWay reports whether no station could make the try. One that can will make the next.
 func (r Result) lacksWay() bool { return r == noWay || r == resting }
 
@@ -115,18 +117,18 @@ type book struct {
 	issuedAt           time.Time
 	changedAt          time.Time
 
-	said    map[answerKey]said
-	byHand  map[string]said // by village: a desk has reached somebody
-	doors   map[string]time.Time
-	numbers map[string]counted
-	tries   map[tryKey][]try // of this round, by number
-	earlier map[tryKey]bool  // made in an earlier round since everybody was asked
-	texted  map[alerts.PersonID]bool
-	spent   map[sender]int          // tries of this round
-	facts   map[alerts.PersonID]int // events by their maker
+	said     map[answerKey]said
+	lastSaid map[alerts.PersonID]time.Time
+	byHand   map[string]said // by village: a desk has reached somebody
+	doors    map[string]time.Time
+	numbers  map[string]counted
+	tries    map[tryKey][]try // of this round, by number
+	earlier  map[tryKey]bool  // made in an earlier round since everybody was asked
+	texted   map[alerts.PersonID]bool
+	spent    map[sender]int          // tries of this round
+	facts    map[alerts.PersonID]int // events by their maker
 }
 
-// answerKey has no village for a township's person.
 type answerKey struct {
 	person  alerts.PersonID
 	village string
@@ -136,12 +138,12 @@ type said struct {
 	answer, way string
 	by          alerts.PersonID
 	at          time.Time
+	ofTownship  bool // it is not the village's answer
 }
 
 type counted struct {
 	*alerts.WarningCounted
 	by          alerts.PersonID
-	at          time.Time
 	provisional bool
 }
 
@@ -159,10 +161,10 @@ func keyOf(person alerts.PersonID, way string) tryKey {
 }
 
 type try struct {
-	number  int
-	result  Result
-	station alerts.StationID
-	at      time.Time
+	number    int
+	result    Result
+	station   alerts.StationID
+	began, at time.Time
 }
 
 // sender is one way of one station.
@@ -176,7 +178,7 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 	b := &book{
 		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
 		tries: map[tryKey][]try{}, earlier: map[tryKey]bool{}, texted: map[alerts.PersonID]bool{}, spent: map[sender]int{},
-		facts: map[alerts.PersonID]int{},
+		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{},
 	}
 	all := slices.Concat(ev.recorded, ev.pending)
 	provisional := make(map[*alerts.Event]bool, len(ev.pending))
@@ -202,7 +204,7 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 			b.takeAnswer(e, body)
 		case *alerts.WarningCounted:
 			if had, ok := b.numbers[body.Village]; !ok || body.Order >= had.Order {
-				b.numbers[body.Village] = counted{body, e.Actor, e.At, provisional[e]}
+				b.numbers[body.Village] = counted{body, e.Actor, provisional[e]}
 			}
 		case *alerts.WarningTried:
 			for _, t := range body.Tries {
@@ -231,9 +233,10 @@ func (b *book) takeAnswer(e *alerts.Event, a *alerts.WarningAnswered) {
 	if a.Version < b.Asked {
 		return
 	}
-	now := said{a.Answer, a.Way, e.Actor, e.At}
-	if len(a.Villages) == 0 {
-		b.said[answerKey{e.Actor, ""}] = now
+	now := said{a.Answer, a.Way, e.Actor, e.At, false}
+	b.lastSaid[e.Actor] = e.At
+	for _, v := range a.Told {
+		b.said[answerKey{e.Actor, v}] = said{a.Answer, a.Way, e.Actor, e.At, true}
 	}
 	for _, v := range a.Villages {
 		switch a.Answer {
@@ -248,24 +251,28 @@ func (b *book) takeAnswer(e *alerts.Event, a *alerts.WarningAnswered) {
 }
 
 func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
-	key, now := keyOf(t.Person, t.Way), try{t.Number, Result(t.Result), e.Station, e.At}
+	key, now := keyOf(t.Person, t.Way), try{t.Number, Result(t.Result), e.Station, e.At, e.At}
 	if t.Way == api.BySMS && now.result == Sent {
 		b.texted[t.Person] = true
 	}
 	if round != b.Round {
-		if round >= b.Asked && round < b.Round && now.result.counts() {
+		if round >= b.Asked && round < b.Round && now.result.wentOut() {
 			b.earlier[key] = true
 		}
 		return
 	}
-	if now.result == begun {
+	switch now.result {
+	case begun:
 		b.spent[sender{e.Station, t.Way}]++
+	case PutOff:
+		b.spent[sender{e.Station, t.Way}]--
 	}
 	list := b.tries[key]
 	k, found := slices.BinarySearchFunc(list, t.Number, func(t try, number int) int { return t.number - number })
 	if !found {
 		b.tries[key] = slices.Insert(list, k, now)
 	} else if now.result.weight() > list[k].result.weight() {
+		now.began = list[k].began
 		list[k] = now
 	}
 }

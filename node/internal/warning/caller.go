@@ -166,14 +166,16 @@ type turn struct {
 	room    map[string]int // by way
 	quiet   map[sender]time.Duration
 	resting func(alerts.PersonID) string
-	isClerk bool
 	posts   bool // a post that may have a line is in reach
+	// clerkAfter is how long this station, if it is a post, leaves the clerk's notes to the posts before it.
+	clerkAfter time.Duration
 }
 
 // choose returns the tries that this station makes now, and what it records.
 func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningTry) {
 	t := c.newTurn(r, ways)
-	if !t.isClerk && !slices.ContainsFunc(slices.Collect(maps.Values(t.room)), func(n int) bool { return n > 0 }) && len(c.underWay) == 0 {
+	hasWay := len(c.underWay) > 0 || slices.Max(slices.Collect(maps.Values(t.room))) > 0
+	if !hasWay && !c.bell.Self.Kind.Trusted() {
 		return nil, nil
 	}
 	l := ladder{roll: r, age: t.ageOf, lost: t.lost}
@@ -212,10 +214,13 @@ func (c *caller) newTurn(r roll, ways Ways) *turn {
 			}
 		}
 	}
-	t.isClerk = c.bell.Self.Kind.Trusted()
 	for _, s := range c.bell.County.Stations() {
-		if s.Alive && !s.Self && c.bell.Trusted(s.ID) {
-			t.isClerk, t.posts = t.isClerk && self < s.ID, t.posts || s.Modem
+		if !s.Alive || s.Self || !c.bell.Trusted(s.ID) {
+			continue
+		}
+		t.posts = t.posts || s.Modem
+		if s.ID < self {
+			t.clerkAfter += standInAfter
 		}
 	}
 	return t
@@ -262,11 +267,11 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 	return ""
 }
 
-// clerksNote returns what the first post in reach records of a try that no station makes. Every station pushes by itself.
+// clerksNote returns what a post records of a try that no station makes. Every station pushes by itself.
 func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 	way := wayOf(t.roll.Terms)
 	switch {
-	case !t.isClerk || d.way != way:
+	case !t.bell.Self.Kind.Trusted() || d.way != way || waited < t.clerkAfter:
 		return "", false
 	case t.rests(d):
 		return resting, !d.lackedWay
@@ -278,7 +283,7 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 			waited = min(waited, quiet)
 		}
 	}
-	return noWay, !d.lackedWay && waited >= noWayAfter
+	return noWay, !d.lackedWay && waited >= noWayAfter+t.clerkAfter
 }
 
 func (t *turn) newTry(d due, way string) Try {

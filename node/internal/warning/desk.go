@@ -2,6 +2,7 @@ package warning
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"slices"
 	"time"
@@ -192,8 +193,20 @@ func (r *Room) decide(ctx context.Context, who alerts.Subject, set *alerts.Warni
 	if old != nil && old.provisional {
 		after = append(after, old.event)
 	}
-	if _, err := r.bell.Door.GovernAfter(ctx, who, "", set, after...); err != nil {
+	return r.submit(ctx, who, set, after...)
+}
+
+// submit makes an event, and returns its warning with it.
+func (r *Room) submit(ctx context.Context, who alerts.Subject, body alerts.Body, after ...alerts.Hash) (api.WarningView, error) {
+	var mistake *alerts.Mistake
+	var refused *api.Refusal
+	switch _, err := r.bell.Door.GovernAfter(ctx, who, "", body, after...); {
+	case errors.As(err, &mistake):
+		return api.WarningView{}, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", mistake).At("body")
+	case errors.As(err, &refused) && refused.Lost != nil:
+		return api.WarningView{}, changedMeanwhile()
+	case err != nil:
 		return api.WarningView{}, err
 	}
-	return r.viewOf(who, set.Warning)
+	return r.viewOf(who, alerts.WarningOf(body))
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
 
@@ -19,13 +18,14 @@ const (
 	overdueAfter = 5 * time.Minute
 	// lostAfter is how long another station may take to say how a try went.
 	lostAfter = 2 * time.Minute
-	// loudspeakerAgain lies between two announcements in a village that has not answered.
-	loudspeakerAgain = 5 * time.Minute
+	// putOffFor is the wait after a try that gave way.
+	putOffFor = 5 * time.Second
 )
 
 // againAfter is the wait between two tries of one person, by way.
 var againAfter = map[string]time.Duration{
-	api.ByCall: time.Minute, api.BySMS: 5 * time.Minute, byPage: 10 * time.Minute, ByLoudspeaker: loudspeakerAgain,
+	api.ByCall: time.Minute, api.BySMS: 5 * time.Minute, byPage: 10 * time.Minute, ByLoudspeaker: 5 * time.Minute,
+	byEnd: 5 * time.Minute,
 }
 
 // urgency orders the tries that wait for a line.
@@ -124,7 +124,7 @@ func (l *ladder) callTownship(k int, e entry) {
 	}
 	way := wayOf(l.Terms)
 	for _, p := range l.plan.townships[e.Township] {
-		if l.answerOf(p.id, "") != "" || has(e.people, p.id) {
+		if l.answerOf(p.id, e.id) != "" || has(e.people, p.id) {
 			continue
 		}
 		if p.reachable(way) {
@@ -173,7 +173,7 @@ func (l *ladder) repeated(d due) {
 	}
 	waited := l.age(d.tryKey, h.last)
 	underWay := h.last.number > 0 && h.last.result == begun && !l.lost(d.tryKey, h.last)
-	if underWay || h.last.result.counts() && waited < againAfter[d.way] {
+	if underWay || waited < d.pauseAfter(h) {
 		return
 	}
 	if h.made > 0 && !d.forTownship {
@@ -184,6 +184,16 @@ func (l *ladder) repeated(d due) {
 	}
 	d.number, d.lackedWay = h.last.number+1, h.last.result.lacksWay()
 	l.seen[d.tryKey], l.out = true, append(l.out, d)
+}
+
+func (d due) pauseAfter(h history) time.Duration {
+	switch {
+	case h.last.result == PutOff:
+		return putOffFor
+	case !h.last.result.counts():
+		return 0
+	}
+	return againAfter[d.way]
 }
 
 // stillWanted reports whether a try that has waited for its way is worth making.
@@ -197,11 +207,4 @@ func (r roll) stillWanted(t Try, now time.Time) bool {
 	}
 	d, called := r.dutyOf(t.Person, r.entries())
 	return r.open(now) && called && d.answer == ""
-}
-
-func loudspeakerHasSaid(b *book, stations []alerts.StationID) bool {
-	return slices.ContainsFunc(stations, func(s alerts.StationID) bool {
-		key := tryKey{api.KioskPerson(s), ByLoudspeaker}
-		return b.earlier[key] || slices.ContainsFunc(b.tries[key], func(t try) bool { return t.result == Sent })
-	})
 }

@@ -7,8 +7,12 @@ import (
 	"hivemesh/alerts"
 )
 
-// maxTries is how often a person is tried before he is left to the desk.
-const maxTries = 3
+const (
+	// maxTries is how often a person is tried before he is left to the desk.
+	maxTries = 3
+	// maxNumber ends a person's tries of one round, however many did not count.
+	maxNumber = 200
+)
 
 // The states of a village, in the order of the roll.
 const (
@@ -39,7 +43,8 @@ func (r roll) entries() []entry {
 	first := map[string]said{} // also of people who have left since
 	for key, s := range r.said {
 		had, ok := first[key.village]
-		if s.answer == gotIt && (!ok || cmp.Or(s.at.Compare(had.at), cmp.Compare(s.by, had.by)) < 0) {
+		earlier := !ok || cmp.Or(s.at.Compare(had.at), cmp.Compare(s.by, had.by)) < 0
+		if s.answer == gotIt && !s.ofTownship && earlier {
 			first[key.village] = s
 		}
 	}
@@ -78,13 +83,13 @@ func (b *book) answerOf(who alerts.PersonID, village string) string {
 
 // history is a person's tries by one way in this round.
 type history struct {
-	made int // those that count
+	made int // those that count, since his latest answer: he may be asked about further villages
 	last try // number 0: there is none
 }
 
 func (b *book) history(who alerts.PersonID, way string) (h history) {
 	for _, t := range b.tries[tryKey{who, way}] {
-		if t.result.counts() {
+		if t.result.counts() && t.began.After(b.lastSaid[who]) {
 			h.made++
 		}
 		h.last = t
@@ -92,11 +97,14 @@ func (b *book) history(who alerts.PersonID, way string) (h history) {
 	return h
 }
 
-func (h history) usedUp() bool { return h.made >= maxTries || h.last.result == WrongNumber }
+func (h history) usedUp() bool {
+	return h.made >= maxTries || h.last.result == WrongNumber || h.last.number >= maxNumber
+}
 
 // wasTried reports whether a way has tried a person since everybody was asked.
 func (b *book) wasTried(who alerts.PersonID, way string) bool {
-	return b.history(who, way).made > 0 || b.earlier[tryKey{who, way}]
+	key := tryKey{who, way}
+	return b.earlier[key] || slices.ContainsFunc(b.tries[key], func(t try) bool { return t.result.wentOut() })
 }
 
 // needsTownship reports whether the village is past its own people.
@@ -117,17 +125,17 @@ func (r roll) dutyOf(who alerts.PersonID, entries []entry) (d duty, called bool)
 	var answers []string
 	for _, e := range entries {
 		if has(e.people, who) {
-			d.own, answers = append(d.own, e), append(answers, r.answerOf(who, e.id))
+			d.own = append(d.own, e)
 		} else if e.needsTownship() && has(r.plan.townships[e.Township], who) {
 			d.silent = append(d.silent, e)
+		} else {
+			continue
 		}
-	}
-	if len(d.silent) > 0 && len(d.own) == 0 {
-		answers = []string{r.answerOf(who, "")}
+		answers = append(answers, r.answerOf(who, e.id))
 	}
 	if len(answers) == 0 {
 		return d, false
 	}
-	d.answer = slices.Min(answers) // none if a village lacks his, as after the warning was widened
+	d.answer = slices.Min(answers) // none if a village lacks his, as one that has been added or has fallen silent since
 	return d, true
 }

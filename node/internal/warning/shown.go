@@ -3,6 +3,7 @@ package warning
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -77,6 +78,9 @@ func tally(entries []entry) *api.WarningTally {
 
 func (r *Room) shownDuty(one roll, d duty) *api.WarningDuty {
 	out := &api.WarningDuty{Answer: d.answer, Silent: names(d.silent)}
+	if r.cfg.DutyNumber != "" && len(d.own) > 0 { // a box holds the numbers of its own people only
+		out.Township = &api.WarningPerson{Name: "派出所值班室", Phone: r.cfg.DutyNumber, Role: alerts.Dispatcher}
+	}
 	for _, e := range d.own {
 		v := api.DutyVillage{ID: e.id, Name: e.Name, Numbers: r.shownNumbers(one.book, e.id)}
 		if r.showsDoors(one.book) {
@@ -95,7 +99,9 @@ func (r *Room) shownNumbers(b *book, village string) *api.WarningNumbers {
 	if !ok {
 		return nil
 	}
-	return &api.WarningNumbers{ToMove: n.ToMove, Moved: n.Moved, NeedHelp: n.NeedHelp, At: n.at, By: r.nameOf(n.by), Provisional: n.provisional}
+	return &api.WarningNumbers{
+		ToMove: n.ToMove, Moved: n.Moved, NeedHelp: n.NeedHelp, At: time.UnixMilli(n.Order).UTC(), By: r.nameOf(n.by), Provisional: n.provisional,
+	}
 }
 
 func (r *Room) nameOf(id alerts.PersonID) string {
@@ -137,9 +143,9 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.WarningRow {
 	row := api.WarningRow{
 		Village: e.WarningVillage, State: e.state, Box: "none", SentToDoor: one.doors[e.id], Numbers: r.shownNumbers(one.book, e.id),
-		Loudspeaker: loudspeakerHasSaid(one.book, e.stations),
 	}
 	for _, s := range e.stations {
+		row.Loudspeaker = row.Loudspeaker || one.wasTried(api.KioskPerson(s), ByLoudspeaker)
 		switch up, hasBox := alive[s]; {
 		case up:
 			row.Box = "up"
@@ -176,7 +182,7 @@ func (r roll) whomToRing(e entry, people []api.WarningPerson) *api.WarningPerson
 	})
 	inVain := len(worth) == 0 || e.state == silent && (worth[0].Last == string(NoAnswer) || worth[0].Last == string(Busy))
 	if township := r.plan.townships[e.Township]; inVain && len(township) > 0 && township[0].number != "" {
-		return new(r.shownPerson(township[0], ""))
+		return new(r.shownPerson(township[0], e.id))
 	}
 	if len(worth) == 0 {
 		return nil

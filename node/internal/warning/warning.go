@@ -38,10 +38,11 @@ type Peer interface {
 
 // Config is what a Room is made of.
 type Config struct {
-	Peer     Peer
-	Bell     *bell.Bell
-	Presence *presence.Tracker
-	Reads    *readlog.Log
+	Peer       Peer
+	Bell       *bell.Bell
+	Presence   *presence.Tracker
+	Reads      *readlog.Log
+	DutyNumber string // of the police post; may be empty
 	// LineLacks returns why the lines cannot say a warning, or nil.
 	LineLacks func(alerts.WarningTerms) error
 	Log       *zap.Logger

@@ -85,9 +85,9 @@ func (r roll) notice(who alerts.PersonID, d duty) Notice {
 	case r.Ended:
 		n.Key, n.News = byEnd, true
 	case d.answer == "":
-		n.Key, n.Asks = fmt.Sprint(r.Version, max(r.history(who, byPage).made, 1)), true
+		n.Key, n.Asks = fmt.Sprint(r.Version, max(r.history(who, byPage).last.number, 1), r.lastSaid[who].Unix()), true
 	default:
-		n.Key, n.News = n.Title+n.Text, len(d.own) > 0 && r.said[answerKey{who, d.own[0].id}].at.Before(r.changedAt)
+		n.Key, n.News = n.Title+r.message(duty{}), r.lastSaid[who].Before(r.changedAt)
 		n.Text = "已记下您的答复。" + n.Text
 	}
 	return n

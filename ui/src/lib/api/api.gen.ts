@@ -4780,7 +4780,7 @@ export interface ReadView {
    * where it was read
    */
   station: string;
-  why: 'handling' | 'check' | 'audit' | 'requested' | 'alarm' | 'sent' | 'maintain' | 'unstated' | 'listed';
+  why: 'handling' | 'check' | 'audit' | 'requested' | 'alarm' | 'sent' | 'maintain' | 'unstated' | 'listed' | 'warning';
 }
 export interface ListedIncident {
   incident: string;
@@ -8326,7 +8326,7 @@ export interface WarningPerson {
    */
   role: string;
   /**
-   * by the warning's strongest way, since the desk last had them called again
+   * by the warning's strongest way, since his latest answer, or since the desk had everybody called again
    */
   tries?: number;
 }
@@ -8435,6 +8435,10 @@ export interface WarningNumbersRequest {
   need_help: number;
   to_move: number;
   village: string;
+  /**
+   * seconds for which a phone without a link has kept them; numbers that were given since still count
+   */
+  waited?: number;
 }
 export interface WarningRoll {
   /**

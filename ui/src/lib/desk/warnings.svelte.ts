@@ -36,16 +36,18 @@ export class Warnings {
     return [...all.filter((w) => w.state === 'open'), ...all.filter((w) => w.state !== 'open')];
   });
 
-  /** stored: what to show until a station answers. */
+  /** stored: what to show until a station answers. home: the station of the village whose code a resident has scanned. */
   constructor(
     private readonly desk: () => Desk,
     stored: WarningView[] = [],
+    private readonly home: () => string = () => '',
   ) {
     this.#loaded = { warnings: stored };
     const up = $derived(desk().feed.state === 'up');
+    const village = $derived(home());
     const follows = $derived(up && this.list.some((w) => w.state === 'open' && (w.mine ?? w.tally)));
     $effect(() => {
-      void desk().warningFrames;
+      void [desk().warningFrames, village];
       if (up) untrack(() => void this.load());
       return () => {
         this.#asked++;
@@ -86,7 +88,8 @@ export class Warnings {
 
   async #read(): Promise<WarningList | undefined> {
     try {
-      const list = await this.desk().client.get<WarningList>('/v1/warnings');
+      const home = this.home();
+      const list = await this.desk().client.get<WarningList>(`/v1/warnings${home && `?home=${encodeURIComponent(home)}`}`);
       return { ...list, warnings: list.warnings ?? [] };
     } catch (e) {
       return e instanceof Problem && [403, 404].includes(e.status) ? { warnings: [] } : undefined;

@@ -13,8 +13,8 @@ export interface WarningNote {
   at: number;
   /** An answer that no station has taken yet. */
   answer?: { answer: OwnAnswer; version: number; asked: number } | undefined;
-  /** Numbers that no station has taken yet. */
-  unsent: Record<string, Counts | undefined>;
+  /** Numbers that no station has taken yet, with when they were given by the device's clock. */
+  unsent: Record<string, (Counts & { given: number }) | undefined>;
   typed: Record<string, Typed | undefined>;
   /** The households at which he has knocked. */
   knocked: Record<string, string[]>;

@@ -94,7 +94,7 @@ it('keeps an answer and numbers through a reload without a station, and sends ea
   await pass();
   station.fails = undefined;
   await pass(3 * resendEvery);
-  expect(station.posts).toEqual([{ version: 1, answer: 'got_it' }, { village: 'dongdi', to_move: 412, moved: 0, need_help: 0 }]);
+  expect(station.posts).toEqual([{ version: 1, answer: 'got_it' }, { waited: 3, village: 'dongdi', to_move: 412, moved: 0, need_help: 0 }]);
 });
 
 it('does not take an unsent answer for one to a warning that has asked anew', async () => {

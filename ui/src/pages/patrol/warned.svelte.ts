@@ -13,6 +13,9 @@ import { isShutOut } from './phone';
 /** How soon what no station has taken is sent again, in ms. */
 export const resendEvery = 3_000;
 
+/** The longest wait of numbers that a station takes, in ms. */
+const longestWait = 7 * 86_400_000;
+
 /** The tones of red and orange repeat. */
 const tones: Record<WarningView['terms']['level'], Tone> = { red: 'first', orange: 'assigned', yellow: 'other', blue: 'other' };
 
@@ -112,7 +115,7 @@ export class Warned {
     for (const v of changed.length ? changed : all) {
       const counts = countsIn(this.fields(w, v));
       if (typeof counts === 'string') this.trouble[w.id] = say(`warned.wrong.${counts}`, { village: v.name });
-      else [note.unsent[v.id], note.typed[v.id]] = [counts, undefined];
+      else [note.unsent[v.id], note.typed[v.id]] = [{ ...counts, given: Date.now() }, undefined];
     }
     void this.#send();
   }
@@ -153,14 +156,16 @@ export class Warned {
   }
 
   async #sendNote(id: string, note: WarningNote): Promise<void> {
-    const given = note.answer;
-    if (given) {
-      const result = await this.#post(id, 'answers', { version: given.version, answer: given.answer });
-      if (result !== 'later' && note.answer === given) note.answer = undefined;
+    const said = note.answer;
+    if (said) {
+      const result = await this.#post(id, 'answers', { version: said.version, answer: said.answer });
+      if (result !== 'later' && note.answer === said) note.answer = undefined;
     }
     for (const [village, counts] of Object.entries(note.unsent)) {
       if (!counts) continue;
-      const result = await this.#post(id, 'numbers', { village, ...counts });
+      const { given, ...numbers } = counts;
+      const waited = Math.floor(Math.min(Date.now() - given, longestWait) / 1000);
+      const result = await this.#post(id, 'numbers', { village, ...numbers, ...(waited > 0 && { waited }) });
       if (result === 'later' || note.unsent[village] !== counts) continue;
       if (result === 'refused') note.typed[village] = { ...typedOf(counts), ...note.typed[village] };
       note.unsent[village] = undefined;

@@ -49,7 +49,7 @@
 {#snippet where(readers: string, typed: boolean)}<WhereForm {desk} {reports} {readers} {typed} />{/snippet}
 {#snippet village()}{@render where(say('seen.village'), true)}{/snippet}
 
-{#if desk.county.known}<div hidden><VillageWarnings {desk} loaded={(list) => (warnings = list)} /></div>{/if}
+{#if desk.county.known}<div hidden><VillageWarnings {desk} home={reports.station} loaded={(list) => (warnings = list)} /></div>{/if}
 <div class="report">
   <!-- A sheet has a head of its own. -->
   <header class:hidden={inSheet}>

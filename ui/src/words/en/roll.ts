@@ -147,7 +147,7 @@ export const enRoll: Record<keyof typeof zhRoll, string> = {
   'roll.forecast.time': 'The first round takes about {n} min. Lines: {lines}. Stations that can text: {modems}.',
   'roll.forecast.means': 'Lines: {lines}. Stations that can text: {modems}.',
   'roll.forecast.asks_again': 'Every village must answer again.',
-  'roll.forecast.answers_stay': 'Villages that have answered are not asked again.',
+  'roll.forecast.answers_stay': 'Villages that have answered get no further text or call. If they must know of the change, go back and tick Ask every village again.',
   'roll.forecast.nobody': 'Villages with nobody to call ({n}). Tell them another way:',
   'roll.forecast.miss.budget': 'Beyond the budget, so only page and push: {n}',
   'roll.forecast.miss.no_number': 'Without a number, so only page and push: {n}',

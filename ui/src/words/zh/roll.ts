@@ -146,7 +146,7 @@ export const zhRoll = {
   'roll.forecast.time': '现有 {lines} 路电话、{modems} 个站点能发短信，叫完第一遍约 {n} 分钟。',
   'roll.forecast.means': '现有 {lines} 路电话、{modems} 个站点能发短信。',
   'roll.forecast.asks_again': '各村都要重新答复。',
-  'roll.forecast.answers_stay': '已经答复的村不用再答复。',
+  'roll.forecast.answers_stay': '已答复的村不会再收到短信和电话。改的内容要让他们知道，请返回勾上“各村重新答复”。',
   'roll.forecast.nobody': '{n} 个村没有人可叫，要另外通知：',
   'roll.forecast.miss.budget': '额度不够，{n} 人只有页面和推送',
   'roll.forecast.miss.no_number': '{n} 人没有号码，只有页面和推送',
