@@ -105,7 +105,8 @@ func (n *Node) onRecorded(cell alerts.CellID, c alerts.Change) {
 		if c.Entry.Event.Kind == alerts.KindDeskTaken {
 			n.attachments.ShiftsChanged()
 		}
-		if alerts.WarningOf(c.Entry.Event.Body) == "" { // a night has thousands, and they change nothing else
+		// A flood night has thousands of these, and they change nothing else.
+		if e := c.Entry.Event; alerts.WarningOf(e.Body) == "" && e.Kind != alerts.KindEntryRead {
 			n.directoryChanged()
 		}
 		n.view.AdvanceRecord(cell, api.Cursor{Epoch: c.Entry.Epoch, Index: c.Entry.Index})

@@ -24,6 +24,7 @@ func countyKinds(t *testing.T) map[string]alerts.Event {
 		Verdict: alerts.Verdict{Code: alerts.Stale, Lost: &alerts.Ref{Event: alerts.Hash{9}, By: "wang", At: at, Kind: alerts.KindAssigned}},
 		By:      alerts.ActorContext{Roles: []alerts.Role{alerts.GridWorker}, Kind: alerts.Village, Version: 3},
 	}
+	const warning = "6f0ac9f5-4a5e-5f3a-9e0f-000000000001"
 	bodies := map[string]alerts.Body{
 		"transferred": &alerts.Transferred{To: "caojiawu", Reason: "已过界"},
 		"carried":     &carried,
@@ -62,6 +63,12 @@ func countyKinds(t *testing.T) map[string]alerts.Event {
 			After: 8, Outcomes: []alerts.UpgradeOutcome{{Station: "c1", Result: alerts.UpgradeWentBack, Reason: "unhealthy"}}, Wave: []alerts.StationID{"p1"}, Everybody: true,
 		},
 		"maintenance_asked": &alerts.MaintenanceAsked{Station: "c1", Action: alerts.MaintenanceDevices, Modem: "auto", Loudspeaker: "none"},
+		"warning_set": &alerts.WarningSet{Warning: warning, Version: 3, Asked: 1, Round: 2, Ended: true, Terms: alerts.WarningTerms{
+			Hazard: "flood", Level: "red", Issuer: "县防指", Advice: "转移", Until: 1_800_000_000, Villages: []string{"a"}, Move: true, Calls: true, Drill: true,
+		}},
+		"warning_answered": &alerts.WarningAnswered{Warning: warning, Version: 1, Villages: []string{"a"}, Answer: "got_it", Way: "call", Told: []string{"b"}},
+		"warning_counted":  &alerts.WarningCounted{Warning: warning, Village: "a", ToMove: 3, Moved: 2, NeedHelp: 1, Order: 1_800_000_000_000},
+		"warning_tried":    &alerts.WarningTried{Warning: warning, Round: 2, Tries: []alerts.WarningTry{{Person: "p", Way: "line", Number: 1, Result: "busy"}}},
 		"map_set": &alerts.MapSet{
 			SHA256: alerts.Hash{1}, Pieces: alerts.Hash{2}, Bytes: 1 << 20, Title: "永清县", Credit: "© OpenStreetMap contributors", Datum: alerts.WGS84,
 			Type: alerts.VectorMap, MinZoom: 8, MaxZoom: 14, Bounds: [4]float64{116.3, 39.1, 116.8, 39.5},

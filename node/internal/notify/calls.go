@@ -71,7 +71,7 @@ func (n *Notifier) callToLocked(number string) *ringing {
 // hangUpLocked ends the calls whose summons no longer stands: the next person is waiting for the line.
 func (n *Notifier) hangUpLocked() {
 	for _, r := range n.ringing {
-		if t := n.tryOfLocked(r.way, r.Message); t != nil && !n.cfg.Warnings.Wanted(t.Try) {
+		if t := n.tryOfLocked(r.way, r.Message); t != nil && !n.cfg.Warnings.Wanted(t.Try, true) {
 			r.hangUp(errNoAnswer)
 		}
 		l := n.ladders[keyOf(r.Message)]

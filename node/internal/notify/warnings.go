@@ -150,7 +150,7 @@ func (n *Notifier) startTryLocked(w *way, m notifiers.Message) *warningTry {
 	t.started = true
 	n.handTriesLocked()
 	inCall := w.lines > 0 && n.callToLocked(m.To) != nil
-	if inCall || w.name == byLine && !n.line.Condition().Usable || !n.cfg.Warnings.Wanted(t.Try) {
+	if inCall || w.name == byLine && !n.line.Condition().Usable || !n.cfg.Warnings.Wanted(t.Try, false) {
 		n.endTryLocked(t, warning.PutOff)
 		return nil
 	}

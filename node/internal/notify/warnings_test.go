@@ -108,6 +108,8 @@ func TestSilenceCallsAgainThenTheNextPersonThenTheTownship(t *testing.T) {
 		p.acts(cadre, '2')
 		n.called(2*time.Second, "1122122312")
 		p.acts(leader, 'p')
+		n.step("call_again") // which does not hang up on him
+		p.wait(3 * time.Second)
 		n.is("calling") // he has only listened
 		p.acts(leader, '1')
 		if a := n.is("answered").Answer; a.By != "张福来" || a.Way != api.ByCall {

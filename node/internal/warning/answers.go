@@ -32,7 +32,7 @@ func (r *Room) Answer(ctx context.Context, who alerts.Subject, id string, a api.
 		}
 		body.Villages, body.Way, known = []string{e.id}, byDesk, e.state == answered
 	} else {
-		d, called := one.dutyOf(who.Person, one.entries())
+		d, called := one.dutyOf(who.Person)
 		if !called && !b.hasRung(who.Person) { // else his township's villages have answered meanwhile
 			return api.WarningView{}, notCalled()
 		}
@@ -65,9 +65,8 @@ func (r *Room) add(ctx context.Context, who alerts.Subject, b *book, fact alerts
 }
 
 func (r roll) entry(village string) (entry, bool) {
-	all := r.entries()
-	if k := slices.IndexFunc(all, func(e entry) bool { return e.id == village || e.ID == village }); k >= 0 {
-		return all[k], true
+	if k := slices.IndexFunc(r.entries, func(e entry) bool { return e.id == village || e.ID == village }); k >= 0 {
+		return r.entries[k], true
 	}
 	return entry{}, false
 }
@@ -92,7 +91,7 @@ func (r *Room) TriedAt(telephone func(alerts.PersonID) bool) (out []Try) {
 			if !b.hasRung(p.id) || !b.open(r.bell.Now()) || !telephone(p.id) {
 				continue
 			}
-			d, called := one.dutyOf(p.id, one.entries())
+			d, called := one.dutyOf(p.id)
 			t := Try{Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: p.id, ForTownship: len(d.own) == 0}
 			if called && d.answer == "" {
 				out = append(out, t)
@@ -144,7 +143,7 @@ func (r *Room) Doors(ctx context.Context, who alerts.Subject, id, village string
 	if err != nil {
 		return nil, err
 	}
-	e, ok := roll{b, r.county(0)}.entry(village)
+	e, ok := newRoll(b, r.county(0)).entry(village)
 	if !ok || !has(e.people, who.Person) {
 		return nil, notCalled()
 	}

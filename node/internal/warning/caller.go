@@ -1,7 +1,6 @@
 package warning
 
 import (
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -9,21 +8,13 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
-	"hivemesh/node/api"
 )
 
 // A station puts a try on the record before it makes it, so that no station repeats it. It leaves a try to those before it in
 // senders.order, and makes it when they have been silent for a while. That needs no agreement, and so works across a cut.
 
-const (
-	// eventEvery is the least time between two of a station's events about tries.
-	eventEvery = 2 * time.Second
-	// standInAfter is how long a station waits for each one before it; activeFor is added after their latest event.
-	standInAfter = 20 * time.Second
-	activeFor    = 20 * time.Second
-	// noWayAfter is how long a try waits while no station makes any, before the desk is told that none can.
-	noWayAfter = 90 * time.Second
-)
+// eventEvery is the least time between two of a station's events about tries.
+const eventEvery = 2 * time.Second
 
 // Ways are a station's lines, modem, text platform and loudspeaker.
 type Ways interface {
@@ -96,11 +87,24 @@ func (c *caller) age(t timer) time.Duration {
 	return time.Since(first)
 }
 
-// Wanted reports whether a try that has waited for its way, or is ringing, is still of use.
-func (r *Room) Wanted(t Try) bool {
+// Wanted reports whether a try is still of use. One that has started outlasts its round: somebody may be listening.
+func (r *Room) Wanted(t Try, started bool) bool {
 	b := r.read()[t.Warning]
-	t.Way = t.way
-	return b != nil && r.rollOf(b).stillWanted(t, r.bell.Now())
+	if b == nil || t.Version < b.Asked {
+		return false
+	}
+	key := keyOf(t.Person, t.way)
+	if overtaken := t.round != b.Round || b.history(key.person, key.way).last.number > t.Number; overtaken && !started {
+		return false
+	}
+	switch open := b.open(r.bell.Now()); {
+	case t.Ended:
+		return true
+	case !open, t.Way == ByLoudspeaker:
+		return open
+	}
+	d, called := r.rollOf(b).dutyOf(t.Person)
+	return called && d.answer == ""
 }
 
 // Done takes the result of a try.
@@ -118,13 +122,7 @@ func (c *caller) tick(current []*book, ways Ways) {
 	results := c.results
 	c.results = nil
 	c.resultsMu.Unlock()
-	if c.underWay == nil {
-		c.underWay = map[tryID]bool{}
-	}
 	c.timers, c.used = c.used, map[timer]time.Time{}
-	if c.timers == nil {
-		c.timers = map[timer]time.Time{}
-	}
 	for _, b := range current {
 		var notes []alerts.WarningTry
 		for _, r := range results {
@@ -156,151 +154,4 @@ func (c *caller) record(b *book, notes []alerts.WarningTry) bool {
 		}
 	}
 	return true
-}
-
-// turn is one tick's work on one warning.
-type turn struct {
-	*caller
-	roll    roll
-	senders senders
-	room    map[string]int // by way
-	quiet   map[sender]time.Duration
-	resting func(alerts.PersonID) string
-	posts   bool // a post that may have a line is in reach
-	// clerkAfter is how long this station, if it is a post, leaves the clerk's notes to the posts before it.
-	clerkAfter time.Duration
-}
-
-// choose returns the tries that this station makes now, and what it records.
-func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningTry) {
-	t := c.newTurn(r, ways)
-	hasWay := len(c.underWay) > 0 || slices.Max(slices.Collect(maps.Values(t.room))) > 0
-	if !hasWay && !c.bell.Self.Kind.Trusted() {
-		return nil, nil
-	}
-	l := ladder{roll: r, age: t.ageOf, lost: t.lost}
-	for _, d := range l.dueTries(c.bell.Now()) {
-		waited := c.age(timer{tryID: tryID{r.Warning, r.Round, d.tryKey, d.number}, result: isDue})
-		if way := t.ownWay(d, waited); way != "" {
-			t.room[way]--
-			try := t.newTry(d, way)
-			tries, notes = append(tries, try), append(notes, alerts.WarningTry{Person: d.person, Way: try.way, Number: d.number})
-		} else if result, is := t.clerksNote(d, waited); is {
-			notes = append(notes, alerts.WarningTry{Person: d.person, Way: d.way, Number: d.number, Result: string(result)})
-		}
-	}
-	return tries, notes
-}
-
-func (c *caller) newTurn(r roll, ways Ways) *turn {
-	self := c.bell.Self.Station
-	t := &turn{caller: c, roll: r, senders: c.senders(), quiet: map[sender]time.Duration{}, resting: c.bell.People.Resting(c.bell.Now())}
-	t.room = map[string]int{ByLoudspeaker: ways.RoomFor(ByLoudspeaker, r.Terms)}
-	for _, way := range []string{ByLine, api.ByCall, api.BySMS} {
-		left := t.senders.budget(sender{self, way})
-		if !r.Ended { // whoever was texted is told of the end
-			left -= r.spent[sender{self, way}]
-		}
-		t.room[way] = min(ways.RoomFor(way, r.Terms), left)
-	}
-	for of, tries := range r.spent {
-		age := c.age(timer{tryID: tryID{warning: r.Warning, round: r.Round, number: tries}, of: of})
-		if of.way == byEnd {
-			of.way = api.BySMS
-		}
-		for _, key := range []sender{of, {way: of.way}} {
-			if had, ok := t.quiet[key]; !ok || age < had {
-				t.quiet[key] = age
-			}
-		}
-	}
-	for _, s := range c.bell.County.Stations() {
-		if !s.Alive || s.Self || !c.bell.Trusted(s.ID) {
-			continue
-		}
-		t.posts = t.posts || s.Modem
-		if s.ID < self {
-			t.clerkAfter += standInAfter
-		}
-	}
-	return t
-}
-
-func (t *turn) ageOf(key tryKey, of try) time.Duration {
-	return t.age(timer{tryID: tryID{t.roll.Warning, t.roll.Round, key, of.number}, result: of.result})
-}
-
-func (t *turn) lost(key tryKey, of try) bool {
-	if of.station == t.bell.Self.Station { // before a restart
-		return !t.underWay[tryID{t.roll.Warning, t.roll.Round, key, of.number}]
-	}
-	return t.ageOf(key, of) >= lostAfter
-}
-
-func (t *turn) rests(d due) bool {
-	return wayOf(t.roll.Terms) != api.ByCall && t.resting(d.person) != ""
-}
-
-// ownWay returns the way by which this station makes a try now, or "".
-func (t *turn) ownWay(d due, waited time.Duration) string {
-	self, way := t.bell.Self.Station, d.way
-	switch {
-	case way == ByLoudspeaker && d.person == api.KioskPerson(self) && t.room[way] > 0:
-		return way
-	case way == ByLoudspeaker, way == byPage, t.rests(d):
-		return ""
-	case way == byEnd:
-		way = api.BySMS
-	}
-	order := t.senders.order(d.village, d.who, way)
-	if way == api.ByCall && t.posts && !t.bell.Self.Kind.Trusted() {
-		order = slices.Insert(order, 0, anyLine)
-	}
-	for before, s := range order {
-		if s.station == self && t.room[s.way] > 0 && (before == 0 || waited >= time.Duration(before)*standInAfter) {
-			return s.way
-		}
-		if quiet, known := t.quiet[s]; known {
-			waited = min(waited, quiet-activeFor)
-		}
-	}
-	return ""
-}
-
-// clerksNote returns what a post records of a try that no station makes. Every station pushes by itself.
-func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
-	way := wayOf(t.roll.Terms)
-	switch {
-	case !t.bell.Self.Kind.Trusted() || d.way != way || waited < t.clerkAfter:
-		return "", false
-	case t.rests(d):
-		return resting, !d.lackedWay
-	case way == byPage:
-		return Sent, true
-	}
-	for s, quiet := range t.quiet {
-		if keyOf("", s.way).way == way && t.bell.Trusted(s.station) {
-			waited = min(waited, quiet)
-		}
-	}
-	return noWay, !d.lackedWay && waited >= noWayAfter+t.clerkAfter
-}
-
-func (t *turn) newTry(d due, way string) Try {
-	b := t.roll.book
-	try := Try{
-		Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: d.person, Way: way, Number: d.number, ForTownship: d.forTownship,
-		Ended: b.Ended, round: b.Round, way: way,
-	}
-	if b.Ended {
-		try.way = byEnd
-	}
-	if d.who != nil {
-		var duty duty
-		if d.forTownship {
-			duty, _ = t.roll.dutyOf(d.person, t.roll.entries())
-		}
-		try.Text, try.Link = title(b.Terms)+"。"+b.message(duty), t.bell.PatrolLink(d.who.home)
-	}
-	return try
 }

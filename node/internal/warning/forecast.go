@@ -42,7 +42,7 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 		}
 	}
 	f.checkLines(r.cfg.LineLacks(set.Terms))
-	f.play(r.rollOf(&next))
+	f.play(newRoll(&next, r.county(planKeptFor)))
 	return f.WarningForecast, nil
 }
 
@@ -72,7 +72,7 @@ func (f *forecast) checkLines(lacks error) {
 
 // play gives everybody his first try, the first person of each village before the others.
 func (f *forecast) play(r roll) {
-	entries, busy := r.entries(), map[sender]time.Duration{}
+	entries, busy := r.entries, map[sender]time.Duration{}
 	for _, e := range entries {
 		if e.state != answered {
 			f.Villages++

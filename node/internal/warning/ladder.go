@@ -66,8 +66,7 @@ type ladder struct {
 // dueTries returns the most urgent first.
 func (l *ladder) dueTries(now time.Time) []due {
 	l.seen = map[tryKey]bool{}
-	entries := l.entries()
-	for k, e := range entries {
+	for k, e := range l.entries {
 		switch {
 		case l.open(now):
 			l.climb(k, e)
@@ -194,17 +193,4 @@ func (d due) pauseAfter(h history) time.Duration {
 		return 0
 	}
 	return againAfter[d.way]
-}
-
-// stillWanted reports whether a try that has waited for its way is worth making.
-func (r roll) stillWanted(t Try, now time.Time) bool {
-	key := keyOf(t.Person, t.Way)
-	if t.round != r.Round || r.history(key.person, key.way).last.number > t.Number {
-		return false
-	}
-	if t.Way == byEnd || t.Way == ByLoudspeaker {
-		return t.Way == byEnd || r.open(now)
-	}
-	d, called := r.dutyOf(t.Person, r.entries())
-	return r.open(now) && called && d.answer == ""
 }

@@ -12,6 +12,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/bell"
 	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/people"
 	"hivemesh/node/internal/villages"
 )
 
@@ -20,7 +21,11 @@ const maxOfTownship = 3
 
 // plan has the county's villages, and who is responsible for each.
 type plan struct {
-	madeAt    time.Time
+	// What it was made from. The registry has new groups after each change of people.
+	territory *alerts.Territory
+	listed    []alerts.ListedStation
+	groups    *people.Groups
+
 	all       []*village
 	byID      map[string]*village // also by the ids that a village had before it got a border or a new box
 	around    map[alerts.StationID]*village
@@ -53,10 +58,10 @@ func idOf(kind, name string) string {
 	return strings.ToLower(base32.StdEncoding.EncodeToString(sum[:5]))
 }
 
-func newPlan(b *bell.Bell) *plan {
-	territory, listed := b.County.Territory(), b.County.Listed()
+func newPlan(b *bell.Bell, territory *alerts.Territory, listed []alerts.ListedStation) *plan {
 	p := &plan{
-		madeAt: time.Now(), byID: map[string]*village{}, around: map[alerts.StationID]*village{}, people: map[alerts.PersonID]*person{},
+		territory: territory, listed: listed,
+		byID: map[string]*village{}, around: map[alerts.StationID]*village{}, people: map[alerts.PersonID]*person{},
 		townships: map[string][]*person{}, list: villages.New(territory, listed), byList: map[*villages.Village]*village{},
 	}
 	townshipAreas, townshipOf := map[string]string{}, map[alerts.StationID]string{}
@@ -70,7 +75,10 @@ func newPlan(b *bell.Bell) *plan {
 	}
 	for _, s := range listed {
 		townshipOf[s.ID] = s.Township
-		p.around[s.ID] = p.byList[cmp.Or(p.list.OfStation(s.ID), p.list.At(s.Place))]
+		p.around[s.ID] = p.byList[p.list.OfStation(s.ID)]
+		if p.around[s.ID] == nil {
+			p.around[s.ID] = p.byList[p.list.At(s.Place)]
+		}
 	}
 	now := b.Now()
 	for _, who := range b.People.People() {
@@ -158,8 +166,8 @@ func (p *plan) addToTownship(who *person, township string) {
 	}
 }
 
-func has(people []*person, id alerts.PersonID) bool {
-	return slices.ContainsFunc(people, func(p *person) bool { return p.id == id })
+func has(list []*person, id alerts.PersonID) bool {
+	return slices.ContainsFunc(list, func(p *person) bool { return p.id == id })
 }
 
 func (p *plan) sort() {
@@ -167,12 +175,12 @@ func (p *plan) sort() {
 	for _, v := range p.all {
 		slices.SortStableFunc(v.people, byRole)
 	}
-	for name, people := range p.townships {
-		slices.SortStableFunc(people, func(a, b *person) int { return cmp.Or(trueFirst(a.number != "", b.number != ""), byRole(a, b)) })
-		if people[0].role == alerts.TownshipCentre { // the police stand in only for a township without a centre
-			people = slices.DeleteFunc(people, func(p *person) bool { return p.role != alerts.TownshipCentre })
+	for name, list := range p.townships {
+		slices.SortStableFunc(list, func(a, b *person) int { return cmp.Or(trueFirst(a.number != "", b.number != ""), byRole(a, b)) })
+		if list[0].role == alerts.TownshipCentre { // the police stand in only for a township without a centre
+			list = slices.DeleteFunc(list, func(p *person) bool { return p.role != alerts.TownshipCentre })
 		}
-		p.townships[name] = people[:min(len(people), maxOfTownship)]
+		p.townships[name] = list[:min(len(list), maxOfTownship)]
 	}
 	slices.SortStableFunc(p.all, func(a, b *village) int { return cmp.Compare(a.Township, b.Township) })
 }

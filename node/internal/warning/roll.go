@@ -27,7 +27,8 @@ var states = []string{silent, nobody, calling, answered}
 // roll is a warning with the county's villages and people.
 type roll struct {
 	*book
-	plan *plan
+	plan    *plan
+	entries []entry // in the order of the warning's villages
 }
 
 // entry is one village on a roll.
@@ -38,8 +39,8 @@ type entry struct {
 	answer said
 }
 
-// entries returns the warning's villages in its order.
-func (r roll) entries() []entry {
+func newRoll(b *book, p *plan) roll {
+	r := roll{book: b, plan: p}
 	first := map[string]said{} // also of people who have left since
 	for key, s := range r.said {
 		had, ok := first[key.village]
@@ -48,13 +49,12 @@ func (r roll) entries() []entry {
 			first[key.village] = s
 		}
 	}
-	out := make([]entry, len(r.Terms.Villages))
-	for k, id := range r.Terms.Villages {
+	for _, id := range r.Terms.Villages {
 		e := entry{village: r.plan.village(id), id: id, answer: cmp.Or(first[id], r.byHand[id])}
 		e.state = r.stateOf(e)
-		out[k] = e
+		r.entries = append(r.entries, e)
 	}
-	return out
+	return r
 }
 
 func (r roll) stateOf(e entry) string {
@@ -118,12 +118,12 @@ type duty struct {
 }
 
 // dutyOf returns false for somebody whom the warning does not call.
-func (r roll) dutyOf(who alerts.PersonID, entries []entry) (d duty, called bool) {
+func (r roll) dutyOf(who alerts.PersonID) (d duty, called bool) {
 	if r.plan.people[who] == nil {
 		return d, false
 	}
 	var answers []string
-	for _, e := range entries {
+	for _, e := range r.entries {
 		if has(e.people, who) {
 			d.own = append(d.own, e)
 		} else if e.needsTownship() && has(r.plan.townships[e.Township], who) {

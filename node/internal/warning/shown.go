@@ -20,8 +20,7 @@ func (r *Room) List(who alerts.Subject) api.WarningList {
 		books = r.all()
 	}
 	for _, b := range books {
-		one := r.rollOf(b)
-		if v, concerns := r.view(who, one, one.entries()); concerns {
+		if v, concerns := r.view(who, r.rollOf(b)); concerns {
 			out.Warnings = append(out.Warnings, v)
 		}
 	}
@@ -33,14 +32,13 @@ func (r *Room) viewOf(who alerts.Subject, id string) (api.WarningView, error) {
 	if err != nil {
 		return api.WarningView{}, err
 	}
-	one := r.rollOf(b)
-	v, _ := r.view(who, one, one.entries())
+	v, _ := r.view(who, r.rollOf(b))
 	return v, nil
 }
 
 // view returns a warning as somebody may see it, and whether it is for his village, his desk or himself.
-func (r *Room) view(who alerts.Subject, one roll, entries []entry) (v api.WarningView, concerns bool) {
-	now := r.bell.Now()
+func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns bool) {
+	now, entries := r.bell.Now(), one.entries
 	v = api.WarningView{
 		ID: one.Warning, Version: one.Version, Asked: one.Asked, Terms: one.Terms, State: one.state(now), IssuedAt: one.issuedAt,
 		ChangedAt: one.changedAt, Provisional: one.provisional,
@@ -49,7 +47,7 @@ func (r *Room) view(who alerts.Subject, one roll, entries []entry) (v api.Warnin
 	if own := inAreaOf(who, entries); len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
 	}
-	if d, called := one.dutyOf(who.Person, entries); called {
+	if d, called := one.dutyOf(who.Person); called {
 		v.Mine = r.shownDuty(one, d)
 	}
 	home := cmp.Or(one.plan.around[r.bell.County.CurrentHome(who.Home)], one.plan.around[who.Station])
@@ -122,9 +120,8 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 		return out, err
 	}
 	one := r.rollOf(b)
-	all := one.entries()
-	out.Warning, _ = r.view(who, one, all)
-	entries := inAreaOf(who, all)
+	out.Warning, _ = r.view(who, one)
+	entries := inAreaOf(who, one.entries)
 	slices.SortStableFunc(entries, func(a, b entry) int {
 		return cmp.Or(slices.Index(states, a.state)-slices.Index(states, b.state), cmp.Compare(a.Township, b.Township))
 	})

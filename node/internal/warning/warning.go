@@ -25,7 +25,7 @@ import (
 const (
 	// endShownFor is how long people are shown and sent the end.
 	endShownFor = time.Hour
-	// planKeptFor is how long the villages and their people are used before they are read again.
+	// planKeptFor is how long the villages and their people are used without a look for changes.
 	planKeptFor = 5 * time.Second
 )
 
@@ -53,11 +53,13 @@ type Room struct {
 	cfg  Config
 	bell *bell.Bell
 
-	mu        sync.Mutex // guards these four; books and plans are never changed once they are made
+	mu        sync.Mutex // guards these six; books, plans and rolls are never changed once they are made
 	books     map[string]*book
 	directory *alerts.Directory // from which books were made
 	pending   alerts.Hash       // the digest of the pending events among them
 	plan      *plan
+	checkedAt time.Time // when plan was last compared with the county
+	rolls     map[string]roll
 
 	deciding sync.Mutex // each version is made from the one before
 	caller   caller
@@ -66,8 +68,8 @@ type Room struct {
 
 // New returns a room that tries nobody before Tick.
 func New(cfg Config) *Room {
-	r := &Room{cfg: cfg, bell: cfg.Bell}
-	r.caller.Room = r
+	r := &Room{cfg: cfg, bell: cfg.Bell, rolls: map[string]roll{}}
+	r.caller = caller{Room: r, used: map[timer]time.Time{}, underWay: map[tryID]bool{}}
 	return r
 }
 
@@ -132,6 +134,7 @@ func (r *Room) read() map[string]*book {
 		}
 	}
 	r.books, r.directory, r.pending = books, d, digest
+	maps.DeleteFunc(r.rolls, func(id string, _ roll) bool { return books[id] == nil })
 	return books
 }
 
@@ -150,15 +153,29 @@ func (r *Room) mayTry(station alerts.StationID, who alerts.PersonID) bool {
 	return p.Home == r.bell.County.CurrentHome(station)
 }
 
-// county returns the villages and their people, at most maxAge old.
+// county returns the villages and their people. It looks for changes if it has not within maxAge.
 func (r *Room) county(maxAge time.Duration) *plan {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.plan == nil || time.Since(r.plan.madeAt) >= maxAge {
-		r.plan = newPlan(r.bell)
+	if r.plan != nil && time.Since(r.checkedAt) < maxAge {
+		return r.plan
+	}
+	r.checkedAt = time.Now()
+	territory, listed, people := r.bell.County.Territory(), r.bell.County.Listed(), r.bell.People.Groups()
+	if old := r.plan; old == nil || old.territory != territory || old.groups != people || !slices.EqualFunc(old.listed, listed, alerts.ListedStation.Equal) {
+		r.plan = newPlan(r.bell, territory, listed)
+		r.plan.groups = people
 	}
 	return r.plan
 }
 
 // rollOf returns a warning with its villages and their people.
-func (r *Room) rollOf(b *book) roll { return roll{b, r.county(planKeptFor)} }
+func (r *Room) rollOf(b *book) roll {
+	p := r.county(planKeptFor)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if had := r.rolls[b.Warning]; had.book != b || had.plan != p {
+		r.rolls[b.Warning] = newRoll(b, p)
+	}
+	return r.rolls[b.Warning]
+}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/phrases"
 )
 
@@ -56,18 +57,17 @@ type Notice struct {
 func (r *Room) Notices() func(alerts.PersonID) []Notice {
 	now := r.bell.Now()
 	var rolls []roll
-	var entries [][]entry
 	for _, b := range r.current() {
 		if b.open(now) || b.Ended {
 			rolls = append(rolls, r.rollOf(b))
-			entries = append(entries, rolls[len(rolls)-1].entries())
 		}
 	}
 	resting := r.bell.People.Resting(now)
 	return func(who alerts.PersonID) (out []Notice) {
-		for k, one := range rolls {
-			d, called := one.dutyOf(who, entries[k])
-			if n := one.notice(who, d); called && (n.Level == rankOf("red") || resting(who) == "") {
+		for _, one := range rolls {
+			d, called := one.dutyOf(who)
+			if called && (wayOf(one.Terms) == api.ByCall || resting(who) == "") {
+				n := one.notice(who, d)
 				n.Link = r.bell.PatrolLink(one.plan.people[who].home)
 				out = append(out, n)
 			}
