@@ -21,7 +21,7 @@ type WarningView struct {
 	Terms       alerts.WarningTerms `json:"terms" doc:"without villages; the roll has them"`
 	State       string              `json:"state" enum:"open,ended,expired"`
 	IssuedAt    time.Time           `json:"issued_at"`
-	ChangedAt   time.Time           `json:"changed_at" doc:"when its latest version was made"`
+	ChangedAt   time.Time           `json:"changed_at" doc:"when it was last updated, or ended"`
 	Provisional bool                `json:"provisional,omitempty" doc:"this version is not on the record yet"`
 	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks: the villages of their area"`
 	MayChange   bool                `json:"may_change,omitempty" doc:"it is open, and all its villages are in this desk's area"`
@@ -116,7 +116,7 @@ type WarningPerson struct {
 	Role   alerts.Role `json:"role" doc:"village_cadre or grid_leader; of a township, township_centre or dispatcher"`
 	Answer string      `json:"answer,omitempty" enum:"got_it,away"`
 	Tries  int         `json:"tries,omitempty" doc:"by the warning's strongest way, since his latest answer, or since the desk had everybody called again"`
-	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting" doc:"how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it"`
+	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting,texted" doc:"how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call"`
 	LastAt time.Time   `json:"last_at,omitzero"`
 }
 
@@ -141,14 +141,14 @@ type WarningForecast struct {
 	Way       string           `json:"way" enum:"page,sms,call" doc:"the strongest way: page is page and push, sms adds a text, call adds both"`
 	AsksAgain bool             `json:"asks_again,omitempty" doc:"of a change: every village answers anew"`
 	Lines     int              `json:"lines" doc:"SIP lines that work now"`
-	Modems    int              `json:"modems" doc:"stations whose modem or text platform would take part"`
+	Modems    int              `json:"modems" doc:"stations that would text, or call by a modem"`
 	Seconds   int              `json:"seconds" doc:"until everybody within the budget has had a first text or call"`
 	Nobody    []WarningVillage `json:"nobody,omitempty" doc:"villages with nobody to call"`
 	Unreached []WarningMiss    `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
 	Lacks     *alerts.Text     `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`
 }
 
-// WarningMiss is somebody who gets only page and push, or nothing.
+// WarningMiss is somebody whom a warning's strongest way does not reach.
 type WarningMiss struct {
 	Name    string `json:"name"`
 	Village string `json:"village" doc:"its name"`

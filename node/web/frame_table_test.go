@@ -30,7 +30,7 @@ func frameTable() map[string]frameRow {
 		"receipt":  both(persons),                       // for an alarm that was received
 
 		// Sent by the server.
-		"welcome": all, "stations": all, "papers": all, "error": all, "pong": all,
+		"welcome": all, "stations": all, "papers": all, "warnings": all, "error": all, "pong": all,
 		"alarm": both(persons), "stood_down": both(persons),
 		"incident":  {called + " auditor admin", called + " admin"},
 		"patch":     {called + " auditor admin", called + " admin"},

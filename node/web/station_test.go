@@ -441,4 +441,5 @@ func (c *county) tellStations() {
 	defer c.mu.Unlock()
 	c.tell(api.Change{Stations: true})
 	c.tell(api.Change{ConfigChanged: true})
+	c.tell(api.Change{Warnings: true})
 }

@@ -108,6 +108,8 @@ func (n *Notifier) Warn(tries []warning.Try) {
 			text = spoken.Replace(t.Text) + "收到请按1。"
 		case w.name == api.BySMS:
 			text = t.Text + "请回复“收到”，不在村里回“不在”。" + t.Link
+		case w.name == api.ByWebhook && t.Township != "":
+			text = t.Text + "请打开巡防页面答复，或打给乡镇" + t.Township + "。" + t.Link
 		case w.name == api.ByWebhook:
 			text = t.Text + openPage + t.Link
 		case w.name == api.ByCall:

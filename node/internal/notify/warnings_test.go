@@ -175,6 +175,34 @@ func TestAWarningStaysWithinItsBudgetAndSaysSo(t *testing.T) {
 	})
 }
 
+// Under red with nothing to call by, the desk once read that nobody could be reached, and calling again sent nothing.
+func TestWhereNoStationCanCallAWarningIsTextedAgain(t *testing.T) {
+	atThePost(t, func(p *post) {
+		const red = "洪水红色预警。"
+		p.settings.CallsPerDay = new(0)
+		p.restart()
+		n := p.beforeWarning("red")
+		n.draft.Terms.Move = true
+		if f, _ := p.warnings.Forecast(n.desk, "", n.draft); f.Modems != 1 || f.Seconds == 0 || len(f.Unreached) != 2 {
+			p.t.Errorf("the forecast is %+v", f)
+		}
+		if got := n.send().gets(leader, 150*time.Second, red); !strings.Contains(fmt.Sprint(got), "转移") {
+			p.t.Errorf("%q gives no order to move", got)
+		}
+		if row := n.is("silent"); row.People[1].Last != "texted" {
+			p.t.Errorf("the people are %+v", row.People)
+		}
+		p.gets(township, 10*time.Second, red+"1个村没叫应：辛屯村")
+		p.gets(leader, 15*time.Minute, red, red)
+		n.step("call_again")
+		p.gets(leader, 20*time.Second, red)
+		numbers := api.WarningNumbersRequest{Village: n.draft.Terms.Villages[0], ToMove: 5}
+		if v, _ := p.warnings.Count(p.t.Context(), n.desk, n.id, numbers); n.is("answered").Answer.Way != "desk" || v.ChangedAt != v.IssuedAt {
+			p.t.Errorf("the warning is %+v", v)
+		}
+	})
+}
+
 func TestSomebodyWhoRingsBackHearsTheWarningAndAnswers(t *testing.T) {
 	withALine(t, 30, "", func(p *post, g *gateway) {
 		n := p.beforeWarning("red").send()
@@ -222,7 +250,7 @@ func TestAWarningsWaysGrowWithItsLevel(t *testing.T) {
 			p.t.Errorf("the people are %+v, and the next has had %d calls", row.People, p.phone(leader).Calls())
 		}
 		n.step("end")
-		p.gets(leader, 10*time.Minute, "洪水红色预警。已于1月1日08:28解除。")
+		p.gets(leader, 10*time.Minute, "洪水红色预警已解除。解除时间：1月1日08:28。")
 		p.gets(township, 0)
 	})
 }

@@ -115,6 +115,7 @@ func (b *book) hasRung(who alerts.PersonID) bool {
 }
 
 // Count records a village's three numbers, from one of its responsible people or from a desk. They may follow the end.
+// A village that gives numbers is awake, so they are its answer too.
 func (r *Room) Count(ctx context.Context, who alerts.Subject, id string, n api.WarningNumbersRequest) (api.WarningView, error) {
 	b, err := r.find(id)
 	if err != nil {
@@ -129,7 +130,15 @@ func (r *Room) Count(ctx context.Context, who alerts.Subject, id string, n api.W
 	if had, ok := b.numbers[e.id]; ok && (n.Waited == 0 || had.by == who.Person) {
 		body.Order = max(body.Order, had.Order+1)
 	}
-	return r.add(ctx, who, b, body)
+	v, err := r.add(ctx, who, b, body)
+	if err != nil || e.state == answered || n.Waited > 0 || !b.open(r.bell.Now()) {
+		return v, err
+	}
+	answer := api.WarningAnswerRequest{Version: b.Version, Answer: reached, Village: e.id}
+	if has(e.people, who.Person) {
+		answer.Answer = gotIt
+	}
+	return r.Answer(ctx, who, id, answer, byPage)
 }
 
 // showsDoors reports whether a warning opens the lifeline households to their villages' responsible people.

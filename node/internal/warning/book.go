@@ -3,6 +3,7 @@ package warning
 import (
 	"bytes"
 	"cmp"
+	"reflect"
 	"slices"
 	"time"
 
@@ -226,11 +227,14 @@ func (b *book) takeVersion(e *alerts.Event, provisional bool) {
 	if b.WarningSet == nil {
 		b.issuedAt = e.At
 	}
-	b.WarningSet, b.event, b.provisional, b.changedAt = set, e.ID, provisional, e.At
+	if b.WarningSet == nil || set.Ended || set.Asked != b.Asked || !reflect.DeepEqual(set.Terms, b.Terms) {
+		b.changedAt = e.At // to call again changes nothing for those who read it
+	}
+	b.WarningSet, b.event, b.provisional = set, e.ID, provisional
 }
 
 func (b *book) takeAnswer(e *alerts.Event, a *alerts.WarningAnswered) {
-	if a.Version < b.Asked {
+	if a.Version < b.Asked && a.Answer != sentToDoor { // whoever was sent is still on his way
 		return
 	}
 	now := said{a.Answer, a.Way, e.Actor, e.At, false}

@@ -35,6 +35,7 @@ type Try struct {
 	ForTownship bool
 	Text        string // for a text or a modem's call, without how to answer
 	Link        string // of his page; may be empty
+	Township    string // the number to ring there; may be empty
 	Ended       bool
 
 	round uint64

@@ -1,7 +1,9 @@
 package warning
 
 import (
+	"cmp"
 	"errors"
+	"maps"
 	"math"
 	"time"
 
@@ -31,15 +33,16 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	if err != nil {
 		return api.WarningForecast{}, err
 	}
-	f := forecast{senders: r.senders(), tries: map[sender]int{}, seen: map[alerts.PersonID]bool{}, resting: r.bell.People.Resting(r.bell.Now())}
+	f := forecast{
+		senders: r.senders(), resting: r.bell.People.Resting(r.bell.Now()),
+		tries: map[sender]int{}, busy: map[sender]time.Duration{}, seen: map[alerts.PersonID]bool{},
+	}
 	f.Way, f.AsksAgain = wayOf(set.Terms), old != nil && set.Asked > old.Asked
 	next := book{WarningSet: set}
 	if old != nil && !f.AsksAgain {
 		next = *old
 		next.WarningSet = set
-		for of, tries := range old.spent {
-			f.tries[of] = tries
-		}
+		maps.Copy(f.tries, old.spent)
 	}
 	f.checkLines(r.cfg.LineLacks(set.Terms))
 	f.play(newRoll(&next, r.county(planKeptFor)))
@@ -51,6 +54,7 @@ type forecast struct {
 	senders senders
 	resting func(alerts.PersonID) string
 	tries   map[sender]int
+	busy    map[sender]time.Duration
 	seen    map[alerts.PersonID]bool
 }
 
@@ -72,8 +76,7 @@ func (f *forecast) checkLines(lacks error) {
 
 // play gives everybody his first try, the first person of each village before the others.
 func (f *forecast) play(r roll) {
-	entries, busy := r.entries, map[sender]time.Duration{}
-	for _, e := range entries {
+	for _, e := range r.entries {
 		if e.state != answered {
 			f.Villages++
 		}
@@ -83,50 +86,63 @@ func (f *forecast) play(r roll) {
 	}
 	for rank, more := 0, true; more; rank++ {
 		more = false
-		for k, e := range entries {
+		for k, e := range r.entries {
 			if e.state == answered || rank >= len(e.people) {
 				continue
 			}
 			more = true
-			if by, ok := f.try(k, e, e.people[rank]); ok {
-				busy[by] += f.takes(by)
-			}
+			f.try(k, e, e.people[rank])
 		}
 	}
-	for by, takes := range busy {
-		f.Seconds = max(f.Seconds, int(math.Ceil(max(takes, f.least(by)).Seconds())))
-		if by.way != ByLine {
-			f.Modems++
+	longest, modems := map[string]time.Duration{}, map[alerts.StationID]bool{}
+	for by, takes := range f.busy {
+		way := keyOf("", by.way).way
+		longest[way] = max(longest[way], takes)
+		if by.way == ByLine {
+			longest[way] = max(longest[way], lineCall)
+		} else {
+			modems[by.station] = true
 		}
 	}
+	f.Modems, f.Seconds = len(modems), int(math.Ceil(cmp.Or(longest[api.ByCall], longest[api.BySMS]).Seconds()))
 }
 
-// try returns who tries a person, and notes why if nobody does.
-func (f *forecast) try(k int, e entry, p *person) (by sender, ok bool) {
+// try gives a person his first try, and notes why if nobody makes it.
+func (f *forecast) try(k int, e entry, p *person) {
 	if f.seen[p.id] {
-		return by, false
+		return
 	}
 	f.seen[p.id] = true
 	f.People++
-	why := string(noWay)
-	switch {
-	case f.Way != api.ByCall && f.resting(p.id) != "":
-		why = string(resting)
-	case f.Way == byPage:
-		return by, false
-	case !p.reachable(f.Way):
-		why = "no_number"
-	default:
-		for _, s := range f.senders.order(k, p, f.Way) {
-			if f.tries[s] < f.senders.budget(s) {
-				f.tries[s]++
-				return s, true
-			}
-			why = "budget"
-		}
+	if f.Way == api.ByCall {
+		f.give(k, p, api.BySMS)
 	}
-	f.Unreached = append(f.Unreached, api.WarningMiss{Name: p.name, Village: e.Name, Why: why})
-	return by, false
+	why := ""
+	if f.Way != api.ByCall && f.resting(p.id) != "" {
+		why = string(resting)
+	} else if f.Way != byPage {
+		why = f.give(k, p, f.Way)
+	}
+	if why != "" {
+		f.Unreached = append(f.Unreached, api.WarningMiss{Name: p.name, Village: e.Name, Why: why})
+	}
+}
+
+// give hands a try to the first sender that has budget left, or returns why there is none.
+func (f *forecast) give(k int, p *person, way string) (whyNot string) {
+	if !p.reachable(way) {
+		return "no_number"
+	}
+	whyNot = string(noWay)
+	for _, s := range f.senders.order(k, p, way) {
+		if f.tries[s] < f.senders.budget(s) {
+			f.tries[s]++
+			f.busy[s] += f.takes(s)
+			return ""
+		}
+		whyNot = "budget"
+	}
+	return whyNot
 }
 
 // takes returns by how much one more try delays a sender's last.
@@ -140,11 +156,4 @@ func (f *forecast) takes(by sender) time.Duration {
 		return modemText / platformSpeed
 	}
 	return modemText
-}
-
-func (f *forecast) least(by sender) time.Duration {
-	if by.way == ByLine {
-		return lineCall
-	}
-	return 0
 }

@@ -12,8 +12,8 @@ import (
 )
 
 var formWords = map[string]string{
-	silent: "没叫应", nobody: "没有人可叫", calling: "还没应答", answered: "已叫应",
-	byPage: "页面", api.ByPush: "推送", api.BySMS: "短信", api.ByCall: "电话按键", byDesk: "值班台手工记下",
+	silent: "没叫应", nobody: "没有人可叫", calling: "还在叫", answered: "已叫应",
+	byPage: "页面", api.ByPush: "推送", api.BySMS: "短信", api.ByCall: "电话按键", byDesk: "人工记的",
 }
 
 // Form returns a desk's roll for the report upward: by township, and without telephone numbers.
@@ -44,12 +44,12 @@ func (r *Room) Form(who alerts.Subject, id string) (sheet.Form, error) {
 		f.Notes = append(f.Notes, fmt.Sprintf("人数合计只含报了数的 %d 个村，最早的数是%s报的。", t.Villages, clock(t.Oldest)))
 	}
 	if w.Asked > 1 {
-		f.Notes = append(f.Notes, "预警更新后各村重新应答过，表中是最近一次的应答。")
+		f.Notes = append(f.Notes, "预警更新后各村重新应答过，表中是最新的级别和最近一次的应答。")
 	}
 	if w.State == "ended" {
 		f.Notes = append(f.Notes, "已于"+clock(w.ChangedAt)+"解除。")
 	}
-	f.Notes = append(f.Notes, "值班台手工记下的，应答人一栏是记录的值班员。")
+	f.Notes = append(f.Notes, "没叫应：几遍都叫过了。还在叫：还没叫完。人工记的：应答人一栏是记录的值班员。")
 	return f, nil
 }
 

@@ -49,6 +49,7 @@ type due struct {
 	village     int  // its place in the warning
 	forTownship bool // he is told of silent villages
 	lackedWay   bool // the try before found no way
+	noWayHere   bool // nor did that of the village's first person
 }
 
 // ladder finds the tries that are due.
@@ -79,7 +80,7 @@ func (l *ladder) dueTries(now time.Time) []due {
 }
 
 func (l *ladder) climb(k int, e entry) {
-	way, first := wayOf(l.Terms), true
+	way, first, noWayHere := wayOf(l.Terms), true, false
 	next, othersDue := firstOfVillage, true
 	for _, p := range e.people {
 		answer := l.answerOf(p.id, e.id)
@@ -93,17 +94,30 @@ func (l *ladder) climb(k int, e entry) {
 		case e.state == answered:
 			l.once(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: courtesy})
 		case othersDue || way != api.ByCall:
-			l.repeated(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: next})
+			l.repeated(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: next, noWayHere: noWayHere})
 		}
-		if way == api.ByCall && p.reachable(api.BySMS) {
-			l.once(due{tryKey: tryKey{p.id, api.BySMS}, who: p, village: k, urgency: next})
-		}
+		l.textBesideCalls(due{who: p, village: k, urgency: next}, e)
 		if first {
 			first, next, othersDue = false, nextOfVillage, l.hadHisTurn(p)
+			noWayHere = l.history(p.id, way).last.result == noWay
 		}
 	}
 	l.callTownship(k, e)
 	l.announce(k, e)
+}
+
+// textBesideCalls adds one text to a person's calls, and repeats it where no station can call.
+func (l *ladder) textBesideCalls(d due, e entry) {
+	if wayOf(l.Terms) != api.ByCall || !d.who.reachable(api.BySMS) {
+		return
+	}
+	d.tryKey = tryKey{d.who.id, api.BySMS}
+	switch texts := l.history(d.person, api.BySMS); {
+	case e.state == answered:
+		l.once(d)
+	case texts.made == 0, texts.last.result == Failed, l.history(d.person, api.ByCall).last.result == noWay:
+		l.repeated(d)
+	}
 }
 
 // hadHisTurn reports whether a village's first person has been called enough for the others to be called too.
@@ -129,9 +143,7 @@ func (l *ladder) callTownship(k int, e entry) {
 		if p.reachable(way) {
 			l.repeated(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: overdue, forTownship: true})
 		}
-		if way == api.ByCall && p.reachable(api.BySMS) {
-			l.once(due{tryKey: tryKey{p.id, api.BySMS}, who: p, village: k, urgency: overdue, forTownship: true})
-		}
+		l.textBesideCalls(due{who: p, village: k, urgency: overdue, forTownship: true}, e)
 	}
 }
 
@@ -191,6 +203,8 @@ func (d due) pauseAfter(h history) time.Duration {
 		return putOffFor
 	case !h.last.result.counts():
 		return 0
+	case h.made == 0: // he has answered, for other villages
+		return againAfter[api.ByCall]
 	}
 	return againAfter[d.way]
 }

@@ -166,6 +166,10 @@ func (r roll) shownPerson(p *person, village string) api.WarningPerson {
 	if h.last.number > 0 {
 		out.Last, out.LastAt = cmp.Or(string(h.last.result), "begun"), h.last.at
 	}
+	uncalled := wayOf(r.Terms) == api.ByCall && (h.last.number == 0 || h.last.result == noWay)
+	if uncalled && r.wasTried(p.id, api.BySMS) {
+		out.Last = "texted"
+	}
 	return out
 }
 

@@ -136,6 +136,8 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 		return resting, !d.lackedWay
 	case way == byPage:
 		return Sent, true
+	case d.noWayHere && d.number == 1:
+		return noWay, true
 	}
 	for s, quiet := range t.quiet {
 		if keyOf("", s.way).way == way && t.bell.Trusted(s.station) {
@@ -159,7 +161,10 @@ func (t *turn) newTry(d due, way string) Try {
 		if d.forTownship {
 			duty, _ = t.roll.dutyOf(d.person)
 		}
-		try.Text, try.Link = title(b.Terms)+"。"+b.message(duty), t.bell.PatrolLink(d.who.home)
+		try.Text, try.Link = b.headline()+"。"+b.message(duty), t.linkFor(d.who)
+		if of := t.roll.plan.townships[t.roll.entries[d.village].Township]; len(of) > 0 && !d.forTownship {
+			try.Township = of[0].number
+		}
 	}
 	return try
 }

@@ -1,6 +1,7 @@
 package warning
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -19,15 +20,31 @@ func title(t alerts.WarningTerms) string {
 	return name
 }
 
+// headline is the title, which must not look like a new warning after the end.
+func (b *book) headline() string {
+	if b.Ended {
+		return title(b.Terms) + "已解除"
+	}
+	return title(b.Terms)
+}
+
+// linkFor returns the address of a person's page, or else of this station's.
+func (r *Room) linkFor(p *person) string {
+	return cmp.Or(r.bell.PatrolLink(p.home), r.bell.PatrolLink(r.bell.Self.Station))
+}
+
 func clock(at time.Time) string { return at.In(alerts.ChinaTime).Format("1月2日15:04") }
 
 // message returns what a text, a push or a modem's call says after the title. A warning's words are public, so they may stay on a
 // telephone.
 func (b *book) message(d duty) string {
 	if b.Ended {
-		return "已于" + clock(b.changedAt) + "解除。"
+		return "解除时间：" + clock(b.changedAt) + "。"
 	}
 	text := fmt.Sprintf("%s发布，到%s：%s。", b.Terms.Issuer, clock(b.end()), strings.TrimRight(strings.Join(strings.Fields(b.Terms.Advice), " "), "。"))
+	if b.Terms.Move {
+		text += "要组织群众转移，并报人数。"
+	}
 	if len(d.own) > 0 || len(d.silent) == 0 {
 		return text
 	}
@@ -68,7 +85,7 @@ func (r *Room) Notices() func(alerts.PersonID) []Notice {
 			d, called := one.dutyOf(who)
 			if called && (wayOf(one.Terms) == api.ByCall || resting(who) == "") {
 				n := one.notice(who, d)
-				n.Link = r.bell.PatrolLink(one.plan.people[who].home)
+				n.Link = r.linkFor(one.plan.people[who])
 				out = append(out, n)
 			}
 		}
@@ -77,7 +94,7 @@ func (r *Room) Notices() func(alerts.PersonID) []Notice {
 }
 
 func (r roll) notice(who alerts.PersonID, d duty) Notice {
-	n := Notice{Warning: r.Warning, Version: r.Version, Title: title(r.Terms), Text: r.message(d), Level: rankOf(r.Terms.Level)}
+	n := Notice{Warning: r.Warning, Version: r.Version, Title: r.headline(), Text: r.message(d), Level: rankOf(r.Terms.Level)}
 	if r.Terms.Calls {
 		n.Level = rankOf("red")
 	}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { WarningView } from '../lib/api/api';
-  import { issuedWords, untilWords, warningHeadline } from '../words/warning';
+  import { adviceWords, issuedWords, untilWords, warningHeadline } from '../words/warning';
   import { say } from '../words/words.svelte';
   import DrillMark from './DrillMark.svelte';
 
@@ -11,7 +11,7 @@
 <button type="button" class="tile warning warned-{w.terms.level}" class:open={w.state === 'open'} class:full onclick={open}>
   <span class="head">{#if w.terms.drill}<DrillMark />{/if}<strong>{warningHeadline(w)}</strong> {more ? `+${more}` : ''} {full ? say('warned.whole') : ''} ›</span>
   {#if w.state === 'open'}
-    <span class="advice">{w.terms.advice}</span>
+    <span class="advice">{adviceWords(w.terms)}</span>
     {#if full}<small>{untilWords(w)} · {issuedWords(w)}</small>{/if}
   {/if}
 </button>

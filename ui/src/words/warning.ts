@@ -12,6 +12,9 @@ export const warningKind = (terms: Pick<WarningTerms, 'hazard'>): string => say(
 /** The title, and whether the warning is over. */
 export const warningHeadline = (w: WarningView): string => (w.state === 'open' ? warningTitle(w.terms) : say(`warned.title.${w.state}`, { title: warningTitle(w.terms) }));
 
+/** What to do. The desk's own words may not say that people must move. */
+export const adviceWords = ({ move, advice }: WarningTerms): string => (move ? say('warned.move') : '') + advice;
+
 /** 02:10, with the date if it is not today. */
 export const minuteWords = (at: string | number | undefined): string => timeOf(at, clock.now).slice(0, -3);
 

@@ -8314,10 +8314,20 @@ export interface WarningDuty {
 export interface WarningPerson {
   answer?: 'got_it' | 'away';
   /**
-   * how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it
+   * how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
    */
   last?:
-    'begun' | 'sent' | 'no_answer' | 'busy' | 'no_key' | 'wrong_number' | 'failed' | 'put_off' | 'no_way' | 'resting';
+    | 'begun'
+    | 'sent'
+    | 'no_answer'
+    | 'busy'
+    | 'no_key'
+    | 'wrong_number'
+    | 'failed'
+    | 'put_off'
+    | 'no_way'
+    | 'resting'
+    | 'texted';
   last_at?: string;
   name: string;
   phone?: string;
@@ -8341,7 +8351,7 @@ export interface WarningForecast {
    */
   lines: number;
   /**
-   * stations whose modem or text platform would take part
+   * stations that would text, or call by a modem
    */
   modems: number;
   /**
@@ -8403,7 +8413,7 @@ export interface WarningView {
    */
   asked: number;
   /**
-   * when its latest version was made
+   * when it was last updated, or ended
    */
   changed_at: string;
   id: string;

@@ -2,7 +2,7 @@
   import type { WarningView } from '../../lib/api/api';
   import DrillMark from '../../parts/DrillMark.svelte';
   import WarningLevel from '../../parts/WarningLevel.svelte';
-  import { issuedWords, untilWords, warningKind } from '../../words/warning';
+  import { adviceWords, issuedWords, untilWords, warningKind } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
 
@@ -14,7 +14,7 @@
   {#each warnings as w (w.id)}
     <article>
       <h3>{#if w.terms.drill}<DrillMark />{/if} <WarningLevel level={w.terms.level} /> {warningKind(w.terms)}</h3>
-      {#if w.state === 'open'}<p class="advice">{w.terms.advice}</p>{/if}
+      {#if w.state === 'open'}<p class="advice">{adviceWords(w.terms)}</p>{/if}
       <p>{untilWords(w)}</p>
       <p class="quiet">{issuedWords(w)}</p>
     </article>

@@ -4,7 +4,7 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import StepBar from '../../parts/StepBar.svelte';
   import WarningLevel from '../../parts/WarningLevel.svelte';
-  import { issuedWords, untilWords, warningKind } from '../../words/warning';
+  import { adviceWords, issuedWords, untilWords, warningKind } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import type { Warned } from './warned.svelte';
   import WarningDoors from './WarningDoors.svelte';
@@ -20,7 +20,7 @@
   const counts = $derived(open && answer === 'got_it' && Boolean(w.terms.move) && villages.length > 0);
   const township = $derived(open ? w.mine?.township?.phone : undefined);
   const { feed, county } = $derived(warned.desk);
-  const cut = $derived(feed.state !== 'up' || county.cutOff || county.policeCutOff);
+  const cut = $derived(feed.state !== 'up' || county.policeCutOff);
 
   $effect(() => {
     if (warned.isUnread(w)) untrack(() => warned.markRead(w));
@@ -39,7 +39,7 @@
     {#if !open}<p class="card over" role="status">{untilWords(w)}</p>
     {:else if warned.unsentAnswer(w) && feed.state !== 'up'}<p class="notice" role="status">{say('warned.answer.unsent')}</p>
     {:else if answer === 'away'}<p class="notice" role="status">{say('warned.away.said')}</p>{/if}
-    <p class="advice" class:quiet={!open} class:alone={open && !counts}>{w.terms.advice}</p>
+    {#if open}<p class="advice" class:alone={!counts}>{adviceWords(w.terms)}</p>{/if}
     {#if open && silent.length}
       <section class="card silent">
         <h2>{say('warned.silent', { n: silent.length })}</h2>

@@ -4,7 +4,7 @@
   import type { OwnAnswer } from '../../lib/duty/warningnotes';
   import DrillMark from '../../parts/DrillMark.svelte';
   import StepBar from '../../parts/StepBar.svelte';
-  import { issuedWords, untilWords, warningTitle } from '../../words/warning';
+  import { adviceWords, issuedWords, untilWords, warningTitle } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import Unheard from './Unheard.svelte';
   import type { Warned } from './warned.svelte';
@@ -40,7 +40,7 @@
     {#if silent.length}<p class="notice"><strong>{say('warned.silent', { n: silent.length })}</strong><br />{silent.join(say('village.and'))}</p>{/if}
     <div class="card">
       <p class="quiet">{whose}</p>
-      <p id="warning-advice" class:long={w.terms.advice.length > 60}>{w.terms.advice}</p>
+      <p id="warning-advice" class:long={w.terms.advice.length > 60}>{adviceWords(w.terms)}</p>
     </div>
     <p class="quiet">{untilWords(w)}</p>
     {#if warned.trouble[w.id]}<p class="notice" role="alert">{warned.trouble[w.id]}</p>{/if}

@@ -81,6 +81,7 @@ export const enAccess: Record<keyof typeof zhAccess, string> = {
   'access.what.figures': 'Figures',
   'access.what.ledger': 'Their own work ledger',
   'access.what.month': 'The monthly report',
+  'access.what.warning-roll': 'The roll of a warning',
   'access.what.coverage': 'Coverage of stations',
   'access.what.test': 'Result of a communication test',
   'access.what.get-preparation': 'Preparation file',

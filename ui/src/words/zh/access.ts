@@ -80,6 +80,7 @@ export const zhAccess = {
   'access.what.figures': '统计表',
   'access.what.ledger': '本人的工作台账',
   'access.what.month': '月报表',
+  'access.what.warning-roll': '预警叫应名单',
   'access.what.coverage': '站点覆盖表',
   'access.what.test': '通信测试结果',
   'access.what.get-preparation': '县文件',

@@ -65,6 +65,7 @@
         {#each columns as c (c)}<label>{say(`roll.numbers.${c}`)}<input type="number" min="0" max={c === 'to_move' ? undefined : typed.to_move} required bind:value={typed[c]} /></label>{/each}
       </div>
       <Trouble said={trouble} />
+      {#if isOpen && !r.answer}<p class="quiet">{say('roll.numbers.answers')}</p>{/if}
       <button disabled={busy}>{say('roll.numbers.save')}</button>
     </form>
   {/if}

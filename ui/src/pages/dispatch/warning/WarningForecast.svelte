@@ -7,6 +7,7 @@
 
   const reasons = ['budget', 'no_number', 'no_way', 'resting'] as const;
   const list = (names: string[]): string => names.join(say('roll.and'));
+  const lack = $derived(say(f.way === 'call' ? 'roll.forecast.lack.call' : 'roll.forecast.lack.sms'));
   const means = $derived({ n: Math.max(1, Math.ceil(f.seconds / 60)), lines: f.lines, modems: f.modems });
 </script>
 
@@ -29,7 +30,7 @@
     {@const missed = f.unreached?.filter((m) => m.why === why) ?? []}
     {#if missed.length}
       <details class="notice" open={missed.length <= 12}>
-        <summary><strong>{say(`roll.forecast.miss.${why}`, { n: missed.length })}</strong></summary>
+        <summary><strong>{say(`roll.forecast.miss.${why}`, { n: missed.length, lack })}</strong></summary>
         {list(missed.map((m) => `${m.village} ${m.name}`))}
       </details>
     {/if}

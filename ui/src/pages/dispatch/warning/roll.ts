@@ -43,10 +43,11 @@ export function happened(r: WarningRow): string {
   if (r.answer) return say(`roll.way.${r.answer.way}`, { name: r.answer.by, time: minuteWords(r.answer.at) });
   if (r.sent_to_door) return say('roll.sent_to_door', { time: minuteWords(r.sent_to_door) });
   const people = (r.people ?? []).filter(isOfVillage);
-  if (r.state === 'nobody') return people.length ? say('roll.unreachable', { n: people.length }) : say('roll.nobody');
+  if (r.state === 'nobody') return say(people.length ? 'roll.no_numbers' : 'roll.nobody');
   const telling = people.find((p) => !p.answer && p.last === 'no_key') ?? people.find((p) => p.answer === 'away');
   if (telling) return say('roll.person', { name: telling.name, what: personWords(telling) });
   if (people.length && people.every((p) => ['failed', 'wrong_number', 'no_way'].includes(p.last ?? ''))) return say('roll.unreachable', { n: people.length });
+  if (people.some((p) => p.last === 'texted') && !people.some((p) => p.tries ?? p.last === 'begun')) return say('roll.last.texted');
   const tries = Math.max(0, ...people.map((p) => p.tries ?? 0));
   return tries ? say('roll.tried', { n: tries }) : say(r.state === 'calling' ? 'roll.calling' : 'roll.no_answer');
 }
