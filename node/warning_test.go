@@ -17,6 +17,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/phrases"
 	"hivemesh/node/notifiers/speaker"
+	"hivemesh/node/release"
 )
 
 // warningAs asks a route of warnings, checks the status, and returns the answer.
@@ -178,6 +179,60 @@ func TestTheLoudspeakerSaysARedWarningButNoDrill(t *testing.T) {
 		})
 		if got := must(os.ReadFile(played)); !bytes.Equal(got, speaker.Announcement(said...)) {
 			t.Errorf("it has played %d bytes, not hazard, level and the order to move", len(got))
+		}
+	})
+}
+
+func TestAnOlderStationHoldsWarningsUpAndIsNamed(t *testing.T) {
+	inFleet(t, func(f *fleet) {
+		f.states[works] = release.State{Version: "1.0", From: "0.9", FromFormat: alerts.FormatWarnings - 1}
+		f.answer(works, release.Trial, "")
+		f.asleep[works] = true
+	}, func(f *fleet) {
+		rooms := f.nodes[post].warnings
+		if older := rooms.List(f.subject(post, "admin-yu")).Older; !slices.Equal(older, []alerts.StationID{alerts.StationID(works)}) {
+			f.t.Errorf("the stations page is told of %v", older)
+		}
+		_, err := rooms.Send(f.t.Context(), f.subject(post, "disp-li"), f.floodDraft(post, "disp-li", "red"))
+		if err == nil || !strings.Contains(err.Error(), "曹家务家具厂站") {
+			f.t.Errorf("the desk is told: %v", err)
+		}
+	})
+}
+
+func TestACutOffCellWarnsItsVillagesAndAllDesksAgreeLater(t *testing.T) {
+	inThreeCells(t, func(m *mesh) {
+		t, westside := m.t, []string{"w-post", "w1", "w2"}
+		rooms, desk, centre := m.nodes["w-post"].warnings, m.subject("w-post", "disp-w-post"), m.subject("centre", "disp-centre")
+		m.net.Split(westside, slices.DeleteFunc(slices.Clone(bigCounty), func(s string) bool { return slices.Contains(westside, s) }))
+		draft, ids := m.floodDraft("w-post", desk.Person, "yellow"), map[string]string{}
+		for _, v := range must(rooms.Villages(desk)) {
+			ids[v.Name] = v.ID
+		}
+		draft.Terms.Villages, draft.Terms.Until = []string{ids["w1"]}, time.Now().Add(3*time.Minute).Unix()
+		id := must(rooms.Send(t.Context(), desk, draft)).ID
+		must(rooms.Answer(t.Context(), desk, id, api.WarningAnswerRequest{Version: 1, Answer: "reached", Village: ids["w1"]}, ""))
+		shown := func(at string) []api.WarningView {
+			time.Sleep(3 * time.Second)
+			return m.nodes[at].warnings.List(m.subject(at, alerts.PersonID("vol-"+at))).Warnings
+		}
+		if w1, w2 := shown("w1"), shown("w2"); len(w1) != 1 || !w1[0].Provisional || len(w2) > 0 {
+			t.Fatalf("the warned village is shown %+v, and the other %+v", w1, w2)
+		}
+		draft.Version, draft.Terms.Villages = 1, []string{ids["w2"]}
+		must(rooms.Change(t.Context(), desk, id, draft))
+		if w2 := shown("w2"); len(w2) != 1 {
+			t.Fatalf("the village that was added is shown %+v", w2)
+		}
+
+		m.net.Heal()
+		m.eventually(2*time.Minute, "the centre has the recorded roll", func() bool {
+			list := m.nodes["centre"].warnings.List(centre).Warnings
+			return len(list) == 1 && list[0].Version == 2 && !list[0].Provisional && *list[0].Tally == api.WarningTally{Townships: 1, Villages: 2, Answered: 1, Nobody: 1}
+		})
+		time.Sleep(time.Until(time.Unix(draft.Terms.Until, 0)))
+		if w1 := shown("w1"); w1[0].State != "expired" {
+			t.Errorf("after its time it is %s", w1[0].State)
 		}
 	})
 }
