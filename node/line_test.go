@@ -110,10 +110,11 @@ func (p *linePost) lacksPhrases() bool {
 // tonePhrases are recorded as tones, each toneStep hertz above the one before. The last one puts the line to work.
 var tonePhrases = []string{
 	"category:fire", "category:emergency", "place:xinzhuang", "place:hancun",
+	"call:warning_flood", "call:warning_red", "call:warning_keys",
 	"call:noted", "call:help_heard", "call:police", "call:end", "call:keys",
 }
 
-const toneStep = 300
+const toneStep = 250
 
 func (p *linePost) recordTones(length time.Duration) {
 	p.t.Helper()
@@ -167,7 +168,8 @@ func TestTelephonesHearTheLineAndAnswerIt(t *testing.T) {
 	t.Parallel()
 	const gao, wang, sun, ren, stranger = "13811110001", "13811110002", "13811110003", "03166600001", "17011110000"
 	const password = "s3cret-of-the-line"
-	numbers := []string{gao, wang, sun, ren, stranger}
+	const tian = "13811110004"
+	numbers := []string{gao, wang, sun, ren, stranger, tian}
 	phones := siptest.Baresip(t, roomtest.Hum(0, time.Minute), numbers...)
 	line := &config.SIP{Gateway: phones.Addr, Listen: siptest.FreeAddr(), Lines: 30, Number: "03166620119", Login: "hive", Secret: filepath.Join(t.TempDir(), "secret")}
 	put(t, line.Secret, []byte(password+"\n"))
@@ -231,6 +233,8 @@ func TestTelephonesHearTheLineAndAnswerIt(t *testing.T) {
 	hears(t, phones, "fire xinzhuang end")
 	phones.HangUp(gao)
 
+	p.warnsOneVillage(t, phones, tian)
+
 	phones.Dial(stranger, line.Listen)
 	phones.AwaitEnd(stranger)
 	if missed := p.raisedBy(stranger); missed.AlarmOpen() || len(phones.Heard()) > 0 {
@@ -245,6 +249,25 @@ func TestTelephonesHearTheLineAndAnswerIt(t *testing.T) {
 
 	p.neverLogged(t, logs, append(numbers, password, line.Number))
 	p.neverStored(password)
+}
+
+// warnsOneVillage passes a red warning on to 辛屯村, whose cadre hears it and answers by a key.
+func (p *linePost) warnsOneVillage(t *testing.T, phones *siptest.Phones, cadre string) {
+	desk := alerts.Subject{Person: "disp-li", Roles: []alerts.Role{alerts.Dispatcher}, Kind: alerts.PolicePost}
+	terms := alerts.WarningTerms{Hazard: "flood", Level: "red", Issuer: "县防指", Advice: "看好河堤", Until: time.Now().Add(time.Hour).Unix()}
+	all := must(p.n.warnings.Villages(desk))
+	terms.Villages = []string{all[slices.IndexFunc(all, func(v api.WarningVillage) bool { return v.Name == "辛屯村" })].ID}
+	id := must(p.n.warnings.Send(t.Context(), desk, api.WarningDraft{Terms: terms})).ID
+	// He has the day off, so that the open alarms do not call him.
+	p.change(xinzhuang, api.PersonChange{ID: "cadre-tian", Phone: new(cadre), Rest: &alerts.Rest{AwayUntil: time.Now().Add(time.Hour)}})
+	phones.AwaitRing(cadre)
+	phones.PickUp(cadre)
+	hears(t, phones, "warning_flood warning_red warning_keys")
+	phones.Press(cadre, "1")
+	phones.AwaitEnd(cadre)
+	if row := must(p.n.warnings.Roll(desk, id)).Rows[0]; row.Answer == nil || row.Answer.Way != api.ByCall {
+		t.Errorf("after key 1 the village is %+v", row)
+	}
 }
 
 // raisedBy waits for the incident of a call from a number.

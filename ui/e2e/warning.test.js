@@ -104,6 +104,10 @@ inSmallCounty((seats) => {
     }
     await roll.getByText('2 个村都叫应了').waitFor();
     await roll.getByText(/1 个是人工记的/).waitFor();
+    await roll.getByRole('searchbox').fill('张永');
+    await button(roll, /^张永村.*人工记的/).waitFor();
+    assert.equal(await button(roll, /^辛屯村/).count(), 0);
+    await roll.getByRole('searchbox').fill('');
 
     // An alarm rings at the desk that shows the roll, and covers the cadre's numbers without losing what he has typed.
     await field(tian, '已转移').fill('300');

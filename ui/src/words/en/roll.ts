@@ -48,6 +48,7 @@ export const enRoll: Record<keyof typeof zhRoll, string> = {
   'roll.rest': 'Other villages that answered: {n}',
   'roll.rest.by_hand': 'noted by hand: {n}',
   'roll.rest.uncounted': 'without numbers: {n}',
+  'roll.none_found': 'No such village is on the roll',
   'roll.nobody': 'No cadre or grid leader is listed',
   'roll.no_numbers': 'None of its people has a number',
   'roll.calling': 'No answer yet',

@@ -47,6 +47,7 @@ export const zhRoll = {
   'roll.rest': '其余 {n} 个村已收到',
   'roll.rest.by_hand': '{n} 个是人工记的',
   'roll.rest.uncounted': '{n} 个还没报数',
+  'roll.none_found': '名单里没有这个村',
   'roll.nobody': '没登记村干部、网格长',
   'roll.no_numbers': '负责人都没有号码',
   'roll.calling': '还没答复',

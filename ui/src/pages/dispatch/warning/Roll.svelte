@@ -12,7 +12,8 @@
   import { warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
   import AskOnce from './AskOnce.svelte';
-  import { listsOf, marksOf, type ByHand } from './roll';
+  import { searchOf } from './draft';
+  import { isSilent, listsOf, marksOf, type ByHand } from './roll';
   import RollAnswered from './RollAnswered.svelte';
   import RollHead from './RollHead.svelte';
   import RollLegend from './RollLegend.svelte';
@@ -36,6 +37,7 @@
   let calledAgain = $state('');
   let busy = $state(false);
   let openedID = $state('');
+  let typed = $state('');
   let dialog = $state<'change' | 'end'>();
   /** As it was when its button was pressed: the rows move with every reading. */
   let noting = $state.raw<{ row: WarningRow; what: ByHand; version: number }>();
@@ -47,7 +49,8 @@
   const warning = $derived(roll?.warning ?? listed);
   const isOpen = $derived(warning.state === 'open');
   const rows = $derived(roll?.rows ?? []);
-  const lists = $derived(listsOf(rows));
+  const found = $derived(typed.trim() ? new Set(searchOf(rows.map((r) => r.village))(typed)) : undefined);
+  const lists = $derived(listsOf(rows.filter((r) => found?.has(r.village) ?? true)));
   const marks = $derived(marksOf(rows));
   const opened = $derived(rows.find((r) => r.village.id === openedID));
 
@@ -115,14 +118,16 @@
   </div>
   <div class="right">
     <div class="count">
-      <h2 class:lacks={lists.silent.length} aria-live="polite">{tallyWords(warning)}</h2>
+      <h2 class:lacks={rows.some(isSilent)} aria-live="polite">{tallyWords(warning)}</h2>
       <p class="quiet">{unanswered(warning) ? say('roll.answered', { n: warning.tally?.answered ?? 0 }) : ''} <span role="status">{calledAgain}</span></p>
       <button type="button" class="plain" disabled={busy} onclick={() => attempt(save)}>{say('roll.save')}</button>
       {#if warning.may_change && unanswered(warning)}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('roll.call_again')}</button>{/if}
     </div>
+    <input type="search" aria-label={say('roll.form.search')} placeholder={say('roll.form.search')} bind:value={typed} />
     <Trouble said={trouble || stale} />
-    {#if unanswered(warning)}<RollUnanswered silent={lists.silent} calling={lists.calling} {open} note={isOpen ? note : undefined} />{/if}
-    {#if roll}<RollAnswered help={lists.help} rest={lists.rest} total={roll.total} villages={rows.length} move={warning.terms.move ?? false} {open} />{/if}
+    {#if found?.size === 0}<p class="quiet" role="status">{say('roll.none_found')}</p>{/if}
+    {#if lists.silent.length + lists.calling.length}<RollUnanswered silent={lists.silent} calling={lists.calling} {open} note={isOpen ? note : undefined} />{/if}
+    {#if roll}<RollAnswered help={lists.help} rest={lists.rest} total={roll.total} villages={rows.length} move={warning.terms.move ?? false} searched={found !== undefined} {open} />{/if}
   </div>
 </main>
 
@@ -179,6 +184,10 @@
     align-items: center;
     gap: 0 10px;
     padding: 8px 0 8px 12px;
+  }
+  input {
+    flex: none;
+    margin-bottom: 4px;
   }
   .count button {
     flex: none;

@@ -8,12 +8,13 @@
   import { figure, happened } from './roll';
 
   // The totals, the villages that need help, and the other villages that have answered.
-  const { help, rest, total, villages, move, open }: {
+  const { help, rest, total, villages, move, searched, open }: {
     help: WarningRow[];
     rest: WarningRow[];
     total: WarningTotal | undefined;
     villages: number;
     move: boolean;
+    searched: boolean;
     open: (village: string) => void;
   } = $props();
 
@@ -82,8 +83,8 @@
       </div>
     {/if}
     {#if rest.length}
-      <button type="button" class="plain fold" aria-expanded={unfolded} onclick={(e) => fold(e.currentTarget)}>{restWords} <span aria-hidden="true">{unfolded ? '▴' : '▾'}</span></button>
-      {#if unfolded}{@render list(rest, say('roll.legend.answered'))}{/if}
+      {#if !searched}<button type="button" class="plain fold" aria-expanded={unfolded} onclick={(e) => fold(e.currentTarget)}>{restWords} <span aria-hidden="true">{unfolded ? '▴' : '▾'}</span></button>{/if}
+      {#if unfolded || searched}{@render list(rest, say('roll.legend.answered'))}{/if}
     {/if}
   </div>
 {/if}
