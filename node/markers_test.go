@@ -111,6 +111,9 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"found_reported": "", "end_withdrawn": "", "end_declined": "", "call_waived": "",
 
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "", "maintenance_asked": "modem loudspeaker",
+
+	// A warning's words are public.
+	"warning_set": "warning", "warning_answered": "warning answer way", "warning_counted": "warning village", "warning_tried": "warning",
 }
 
 func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
