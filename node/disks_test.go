@@ -25,6 +25,7 @@ func TestAnAlarmOutlivesTheDisk(t *testing.T) {
 				at := m.leader()
 				here := m.screen("disp-li", at, nil)
 				elsewhere := m.screen("disp-zhao", others(at), nil)
+				time.Sleep(5 * time.Second) // a station is alive before the stream to it is open
 				fault(m.bad[at])
 				id, event, answer := m.raise(at, scene("abduction", "xinzhuang", "bad-disk"))
 				kept, _ := answer["kept"].(map[string]any)
