@@ -1,6 +1,7 @@
 package submit
 
 import (
+	"bytes"
 	"errors"
 	"strconv"
 	"testing"
@@ -200,12 +201,17 @@ func TestARepetitionOfAPendingAlertComesAfterIt(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if first.Event[0] > 0xd0 {
-			continue // few hashes are greater: maxSignings may not be enough
+		if first.Event[0] == 0xff {
+			continue // its salt is random, and maxShift may not be enough; a fixed event follows below
 		}
 		e := alerts.Event{Cell: roomtest.Cell, Incident: first.Incident, Actor: volunteer, Client: strconv.Itoa(k), Kind: alerts.KindRaised, Body: alert}
 		if _, err := d.makeRepetition(e, first.Event); err != nil {
 			t.Fatalf("alert %d: %v", k, err)
 		}
+	}
+	high := alerts.Hash{0xff, 0xf0} // one hash in 4,096 is greater
+	e := alerts.Event{Station: roomtest.Box, Kind: alerts.KindRaised, At: time.Unix(0, 0), Body: &alerts.Raised{Category: "fire"}}
+	if got := d.signAfter(e, high).ID; bytes.Compare(got[:], high[:]) <= 0 {
+		t.Errorf("the repetition %s does not come after %s", got.Short(), high.Short())
 	}
 }

@@ -185,20 +185,24 @@ func (d *Door) makeRepetition(e alerts.Event, first alerts.Hash) (madeEvent, err
 	return d.putLocked(i, e, texts), nil
 }
 
-// maxSignings bounds signAfter to some tens of milliseconds. About one alert in 30,000 needs more, and gets no repetition.
-const maxSignings = 256
+// maxShift is how many milliseconds signAfter may add. Of n random hashes, none is greater than a given one in about 1 case of n;
+// such an alert gets no repetition while it is pending.
+const maxShift = 30_000
 
 // signAfter returns the repeated alert e with a hash that sorts after first, or unchanged if it finds none.
 //
 // An alert names no predecessor, so the record judges two pending alerts in the order of their hashes. If the repetition came
 // first, the original would be refused as the duplicate. The time is the only field that may vary, so each attempt adds a
-// millisecond to it.
+// millisecond to it. Only the one that fits is signed, since alarms wait meanwhile.
 func (d *Door) signAfter(e alerts.Event, first alerts.Hash) alerts.Event {
 	later := e
-	for range maxSignings {
+	for range maxShift {
 		later.At = later.At.Add(time.Millisecond)
-		signed, err := d.identity.Sign(later)
-		if err == nil && bytes.Compare(signed.ID[:], first[:]) > 0 {
+		encoded, err := wire.EncodeEvent(later)
+		if id := wire.EventID(encoded); err != nil || bytes.Compare(id[:], first[:]) <= 0 {
+			continue
+		}
+		if signed, err := d.identity.Sign(later); err == nil {
 			return signed
 		}
 	}
