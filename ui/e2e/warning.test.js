@@ -107,6 +107,15 @@ inSmallCounty((seats) => {
     await roll.getByRole('searchbox').fill('张永');
     await button(roll, /^张永村.*人工记的/).waitFor();
     assert.equal(await button(roll, /^辛屯村/).count(), 0);
+
+    // Numbers that the clerk has begun to type are still there when she comes back.
+    const toMove = desk.getByRole('dialog').getByLabel('应转移');
+    await button(roll, /^张永村/).click();
+    await toMove.fill('85');
+    await desk.keyboard.press('Escape');
+    await button(roll, /^张永村/).click();
+    assert.equal(await toMove.inputValue(), '85');
+    await desk.keyboard.press('Escape');
     await roll.getByRole('searchbox').fill('');
 
     // An alarm rings at the desk that shows the roll, and covers the cadre's numbers without losing what he has typed.

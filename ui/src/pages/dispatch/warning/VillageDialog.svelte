@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { WarningNumbersRequest, WarningRow, WarningView } from '../../../lib/api/api';
+  import { Draft } from '../../../lib/outbox/draft.svelte';
   import Dialog from '../../../parts/Dialog.svelte';
   import Trouble from '../../../parts/Trouble.svelte';
   import { reasonOf } from '../../../words/reason';
@@ -19,9 +20,10 @@
 
   const columns = ['to_move', 'moved', 'need_help'] as const;
 
-  // A new reading must not overwrite what is being typed.
+  // A new reading must not overwrite what is being typed. Newer numbers from the village end a draft that was left.
   // svelte-ignore state_referenced_locally
-  const typed = $state({ to_move: r.numbers?.to_move, moved: r.numbers?.moved, need_help: r.numbers?.need_help });
+  const draft = new Draft(`warning.${warning.id}.${r.village.id}.${r.numbers?.at ?? ''}`, { to_move: r.numbers?.to_move, moved: r.numbers?.moved, need_help: r.numbers?.need_help });
+  const typed = $state(draft.value);
   let busy = $state(false);
   let trouble = $state('');
 
@@ -34,6 +36,7 @@
     [busy, trouble] = [true, ''];
     try {
       await count({ village: r.village.id, to_move: typed.to_move ?? 0, moved: typed.moved ?? 0, need_help: typed.need_help ?? 0 });
+      draft.clear();
       close();
     } catch (failure) {
       trouble = reasonOf(failure);
