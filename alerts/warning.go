@@ -145,11 +145,12 @@ func (*WarningSet) change(d *Directory, now Line, _ Ref) {
 // WarningAnswered is a person's answer for his villages, or what a desk has done about one by hand.
 type WarningAnswered struct {
 	Warning  string   `cbor:"1,keyasint" json:"warning"`
-	Version  uint64   `cbor:"2,keyasint" json:"version"` // that he was told
+	Version  uint64   `cbor:"2,keyasint" json:"version"` // that asked him
 	Villages []string `cbor:"3,keyasint,omitempty" json:"villages,omitempty"`
 	Answer   string   `cbor:"4,keyasint" json:"answer"`
 	Way      string   `cbor:"5,keyasint" json:"way"`
-	Told     []string `cbor:"6,keyasint,omitempty" json:"told,omitempty"` // his township's villages that were silent, and still are
+	Told     []string `cbor:"6,keyasint,omitempty" json:"told,omitempty"`    // his township's villages that were silent, and still are
+	Earlier  int      `cbor:"7,keyasint,omitempty" json:"earlier,omitempty"` // how often he had answered, which orders his answers without a clock
 }
 
 // Kind names the body's kind.
@@ -205,10 +206,11 @@ type WarningTried struct {
 
 // WarningTry is one try to reach a person. Person, way and number name it within its round.
 type WarningTry struct {
-	Person PersonID `cbor:"1,keyasint" json:"person"`
-	Way    string   `cbor:"2,keyasint" json:"way"`
-	Number int      `cbor:"3,keyasint" json:"number"`
-	Result string   `cbor:"4,keyasint,omitempty" json:"result,omitempty"` // empty: it has begun
+	Person  PersonID `cbor:"1,keyasint" json:"person"`
+	Way     string   `cbor:"2,keyasint" json:"way"`
+	Number  int      `cbor:"3,keyasint" json:"number"`
+	Result  string   `cbor:"4,keyasint,omitempty" json:"result,omitempty"`  // empty: it has begun
+	Answers int      `cbor:"5,keyasint,omitempty" json:"answers,omitempty"` // how often the person had answered when it began
 }
 
 // Kind names the body's kind.
@@ -243,7 +245,7 @@ func (d *Directory) judgeWarning(e Event, by ActorContext) Verdict {
 		allowed = isPerson
 	case *WarningSet:
 		if atDesk {
-			return d.judgeVersion(b)
+			return d.judgeVersion(b, e.Prev)
 		}
 		allowed = false
 	}
@@ -254,7 +256,8 @@ func (d *Directory) judgeWarning(e Event, by ActorContext) Verdict {
 }
 
 // judgeVersion refuses a version that was made without knowing the one in force. Nothing brings an ended warning back.
-func (d *Directory) judgeVersion(b *WarningSet) Verdict {
+// prev has the version from which b was made, if that was not recorded yet.
+func (d *Directory) judgeVersion(b *WarningSet, prev []Hash) Verdict {
 	for k := len(d.Log) - 1; k >= 0; k-- {
 		l := &d.Log[k]
 		last, ok := l.Event.Body.(*WarningSet)
@@ -262,7 +265,9 @@ func (d *Directory) judgeVersion(b *WarningSet) Verdict {
 		case !ok || last.Warning != b.Warning || !l.Verdict.Accepted():
 		case last.Ended:
 			return Verdict{Code: Ended, Lost: new(refOf(*l))}
-		case last.Version >= b.Version:
+		case len(prev) > 0 && lineOf(d.Log, prev[0]) == nil:
+			return Verdict{Code: Parked}
+		case last.Version >= b.Version, len(prev) > 0 && prev[0] != l.Event.ID:
 			return Verdict{Code: Stale, Lost: new(refOf(*l))}
 		default:
 			return Verdict{Code: Accepted}

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -233,6 +234,68 @@ func TestACutOffCellWarnsItsVillagesAndAllDesksAgreeLater(t *testing.T) {
 		time.Sleep(time.Until(time.Unix(draft.Terms.Until, 0)))
 		if w1 := shown("w1"); w1[0].State != "expired" {
 			t.Errorf("after its time it is %s", w1[0].State)
+		}
+	})
+}
+
+// A post that was cut off once replaced the centre's red warning by its own yellow one, because it had made more versions.
+// What its villages had answered to yellow counted for red.
+func TestOfTwoChangesOfAWarningAcrossACutOneStandsAndDesksAreTold(t *testing.T) {
+	inThreeCells(t, func(m *mesh) {
+		t, ctx, westside := m.t, m.t.Context(), []string{"w-post", "w1", "w2"}
+		west, centre := m.nodes["w-post"].warnings, m.nodes["centre"].warnings
+		atWest, atCentre := m.subject("w-post", "disp-w-post"), m.subject("centre", "disp-centre")
+		draft := m.floodDraft("w-post", atWest.Person, "blue")
+		villages := draft.Terms.Villages
+		to := func(version uint64, level, advice string, added ...string) api.WarningDraft {
+			draft.Version, draft.Terms.Level, draft.Terms.Advice, draft.Terms.Villages = version, level, advice, added
+			return draft
+		}
+		id := must(centre.Send(ctx, atCentre, to(0, "blue", "注意水情", villages[0]))).ID
+		apart := func(act func()) (v api.WarningView) {
+			time.Sleep(10 * time.Second)
+			m.net.Split(westside, slices.DeleteFunc(slices.Clone(bigCounty), func(s string) bool { return slices.Contains(westside, s) }))
+			act()
+			m.net.Heal()
+			m.eventually(2*time.Minute, "both desks show the same", func() bool {
+				v = west.List(atWest).Warnings[0]
+				waiting := m.nodes["w-post"].peer.Pending(m.nodes["w-post"].peer.HomeCell(), alerts.DirectoryID)
+				return len(waiting) == 0 && reflect.DeepEqual(v.Tally, centre.List(atCentre).Warnings[0].Tally)
+			})
+			return v
+		}
+
+		v := apart(func() {
+			must(west.Change(ctx, atWest, id, to(1, "yellow", "看好河堤", villages...)))
+			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 2, Step: "call_again"}))
+			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 3, Answer: "reached", Village: villages[0]}, ""))
+			must(centre.Change(ctx, atCentre, id, to(1, "red", "马上转移")))
+			time.Sleep(30 * time.Second)
+		})
+		if v.Terms.Level != "red" || v.Tally.Answered != 0 {
+			t.Fatalf("the warning is %s, and %d villages have answered; want red and none", v.Terms.Level, v.Tally.Answered)
+		}
+		if c := v.Conflict; c == nil || c.Terms.Advice != "看好河堤" || !c.WonAt.Equal(v.ChangedAt) || len(c.Unwarned) != len(villages)-1 {
+			t.Errorf("the desk is told %+v", c)
+		}
+
+		v = apart(func() {
+			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 2, Step: "call_again"}))
+			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 3, Answer: "reached", Village: villages[0]}, ""))
+			must(centre.Change(ctx, atCentre, id, to(2, "red", "马上转移到中学")))
+			time.Sleep(30 * time.Second)
+		})
+		if v.Tally.Answered != 1 || v.Conflict != nil {
+			t.Errorf("after a call again that has lost, the desk is shown %+v and %+v; want the answer, and no notice", v, v.Tally)
+		}
+
+		v = apart(func() {
+			must(west.Change(ctx, atWest, id, to(3, "orange", "水在退")))
+			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 4, Step: "end"}))
+			time.Sleep(30 * time.Second)
+		})
+		if v.State != "ended" || v.Conflict != nil {
+			t.Errorf("after changes on one side only, the desk is shown %+v", v)
 		}
 	})
 }

@@ -97,6 +97,9 @@ func TestSilenceCallsAgainThenTheNextPersonThenTheTownship(t *testing.T) {
 		if row := n.is("silent"); row.Ring.Name != "齐主任" || row.People[0].Tries != 3 || row.People[1].Last != "no_answer" {
 			p.t.Errorf("the row is %+v, ring %+v", row, row.Ring)
 		}
+		if own, _ := p.warnings.Roll(p.bell.Listener(township).Subject, n.id); own.Rows[0].Ring.Name != "田守业" {
+			p.t.Errorf("齐主任 is told to ring %s", own.Rows[0].Ring.Name)
+		}
 		p.wasSaid(township, "silent.")
 		p.acts(township, '1')
 		n.called(10*time.Minute, "11221223")
@@ -137,6 +140,54 @@ func TestTheTownshipIsCalledAgainAboutFurtherVillages(t *testing.T) {
 		n.called(time.Minute, "13113")
 		p.acts(township, '1')
 		n.called(20*time.Minute, "13113")
+	})
+}
+
+// Tries once counted from the time of a person's answer, and the latest answer by the clock stood.
+func TestABoxWithAWrongClockChangesNeitherTriesNorAnswers(t *testing.T) {
+	for _, off := range []time.Duration{time.Hour, -time.Hour} {
+		withALine(t, 30, "", func(p *post, _ *gateway) {
+			n := p.beforeWarning("red")
+			p.change(api.PersonChange{ID: leader, Remove: true})
+			n.add("南石村")
+			n.send().wait(4 * time.Minute) // the township's third call about 南石村 has ended
+			says := func(who alerts.PersonID, answer string, own, told []string) {
+				body := &alerts.WarningAnswered{Warning: n.id, Version: 1, Villages: own, Told: told, Answer: answer, Way: "page"}
+				e := p.Event(roomtest.Box, who, alerts.DirectoryID, body)
+				e.At = e.At.Add(off)
+				p.Judge(e)
+			}
+			says(township, "got_it", nil, n.draft.Terms.Villages[1:])
+			says(cadre, "away", n.draft.Terms.Villages[:1], nil)
+			p.wait(20 * time.Minute)
+			if calls := len(p.callsTo(township)); calls != 6 {
+				p.t.Errorf("clock off by %v: the township has had %d calls, want 3 about each village", off, calls)
+			}
+			v, err := p.warnings.Answer(p.t.Context(), p.bell.Listener(cadre).Subject, n.id, api.WarningAnswerRequest{Version: 1, Answer: "got_it"}, "page")
+			if err != nil || v.Mine.Answer != "got_it" {
+				p.t.Errorf("clock off by %v: he is back, and his page shows %+v (%v)", off, v.Mine, err)
+			}
+		})
+	}
+}
+
+// A gateway without credit stays registered. It once used up all tries while the modem stood idle.
+func TestTheModemCallsWhomTheGatewayRefuses(t *testing.T) {
+	withALine(t, 30, "modem", func(p *post, g *gateway) {
+		g.locked(func() { g.refuses = true })
+		p.beforeWarning("red").send().wait(10 * time.Minute)
+		for _, who := range []alerts.PersonID{cadre, leader, township} {
+			if p.phone(who).Calls() == 0 {
+				p.t.Errorf("the telephone of %s has never rung", who)
+			}
+		}
+	})
+	withALine(t, 30, "", func(p *post, g *gateway) {
+		g.locked(func() { g.refuses = true })
+		n := p.beforeWarning("red").send()
+		n.called(10*time.Second, "")
+		g.locked(func() { g.refuses = false })
+		n.called(time.Minute, "1") // without a modem, the line tries again
 	})
 }
 

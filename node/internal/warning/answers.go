@@ -23,7 +23,7 @@ func (r *Room) Answer(ctx context.Context, who alerts.Subject, id string, a api.
 		return api.WarningView{}, changedMeanwhile()
 	}
 	one := r.rollOf(b)
-	body := &alerts.WarningAnswered{Warning: id, Version: min(a.Version, b.Version), Answer: a.Answer, Way: way}
+	body := &alerts.WarningAnswered{Warning: id, Version: b.Asked, Answer: a.Answer, Way: way, Earlier: b.answers[who.Person]}
 	known := false
 	if a.Answer == reached || a.Answer == sentToDoor {
 		e, ok := one.entry(a.Village)
@@ -61,7 +61,7 @@ func (r *Room) add(ctx context.Context, who alerts.Subject, b *book, fact alerts
 		return api.WarningView{}, problem(http.StatusForbidden, "forbidden", "you have changed your answer or numbers too often", "tell the township's desk",
 			"您改的次数太多了。请打电话告诉乡镇，由值班台记下")
 	}
-	return r.submit(ctx, who, fact)
+	return r.submit(ctx, who, fact, b.pending[b.Asked]...)
 }
 
 func (r roll) entry(village string) (entry, bool) {

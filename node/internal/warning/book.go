@@ -3,7 +3,6 @@ package warning
 import (
 	"bytes"
 	"cmp"
-	"reflect"
 	"slices"
 	"time"
 
@@ -60,7 +59,7 @@ func (r Result) lacksWay() bool { return r == noWay || r == resting }
 
 // events are those of one warning.
 type events struct {
-	recorded []*alerts.Event
+	recorded []*alerts.Line // also those that were refused
 	pending  []*alerts.Event
 }
 
@@ -68,8 +67,8 @@ type events struct {
 type mark struct{ recorded, pending alerts.Hash }
 
 func (ev *events) mark() (m mark) {
-	for _, e := range ev.recorded {
-		m.recorded = xor(m.recorded, e.ID)
+	for _, l := range ev.recorded {
+		m.recorded = xor(m.recorded, l.Event.ID)
 	}
 	for _, e := range ev.pending {
 		m.pending = xor(m.pending, e.ID)
@@ -98,9 +97,7 @@ func group(d *alerts.Directory, pending map[alerts.Hash]alerts.Event) map[string
 			continue
 		}
 		delete(pending, l.Event.ID)
-		if l.Verdict.Accepted() {
-			of(id).recorded = append(of(id).recorded, &l.Event)
-		}
+		of(id).recorded = append(of(id).recorded, l)
 	}
 	for _, e := range pending {
 		ev := of(alerts.WarningOf(e.Body))
@@ -111,16 +108,13 @@ func group(d *alerts.Directory, pending map[alerts.Hash]alerts.Event) map[string
 
 // book is the fold of one warning's events. Their order does not matter.
 type book struct {
-	*alerts.WarningSet // the version in force
-	from               mark
-	event              alerts.Hash // of that version
-	provisional        bool
-	issuedAt           time.Time
-	changedAt          time.Time
+	versions
+	from mark
 
 	said     map[answerKey]said
 	lastSaid map[alerts.PersonID]time.Time
-	byHand   map[string]said // by village: a desk has reached somebody
+	answers  map[alerts.PersonID]int // how often each has answered since everybody was asked
+	byHand   map[string]said         // by village: a desk has reached somebody
 	doors    map[string]time.Time
 	numbers  map[string]counted
 	tries    map[tryKey][]try // of this round, by number
@@ -140,6 +134,7 @@ type said struct {
 	by          alerts.PersonID
 	at          time.Time
 	ofTownship  bool // it is not the village's answer
+	earlier     int  // his answers before this one
 }
 
 type counted struct {
@@ -162,10 +157,11 @@ func keyOf(person alerts.PersonID, way string) tryKey {
 }
 
 type try struct {
-	number    int
-	result    Result
-	station   alerts.StationID
-	began, at time.Time
+	number  int
+	result  Result
+	by      sender
+	at      time.Time
+	answers int // that the person had given when it began
 }
 
 // sender is one way of one station.
@@ -179,25 +175,21 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 	b := &book{
 		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
 		tries: map[tryKey][]try{}, earlier: map[tryKey]bool{}, texted: map[alerts.PersonID]bool{}, spent: map[sender]int{},
-		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{},
-	}
-	all := slices.Concat(ev.recorded, ev.pending)
-	provisional := make(map[*alerts.Event]bool, len(ev.pending))
-	for _, e := range ev.pending {
-		provisional[e] = true
-	}
-	slices.SortFunc(all, func(a, b *alerts.Event) int { return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:])) })
-	for _, e := range ev.recorded {
-		b.takeVersion(e, false)
-	}
-	for _, e := range all {
-		if provisional[e] {
-			b.takeVersion(e, true)
-		}
+		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{}, versions: foldVersions(ev),
 	}
 	if b.WarningSet == nil {
 		return nil
 	}
+	all, provisional := slices.Clone(ev.pending), make(map[*alerts.Event]bool, len(ev.pending))
+	for _, e := range ev.pending {
+		provisional[e] = true
+	}
+	for _, l := range ev.recorded {
+		if l.Verdict.Accepted() {
+			all = append(all, &l.Event)
+		}
+	}
+	slices.SortFunc(all, byTime)
 	for _, e := range all {
 		b.facts[e.Actor]++
 		switch body := e.Body.(type) {
@@ -218,46 +210,40 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 	return b
 }
 
-// takeVersion chooses as the leader will.
-func (b *book) takeVersion(e *alerts.Event, provisional bool) {
-	set, ok := e.Body.(*alerts.WarningSet)
-	if !ok || b.WarningSet != nil && (b.Ended || set.Version <= b.Version) {
-		return
-	}
-	if b.WarningSet == nil {
-		b.issuedAt = e.At
-	}
-	if b.WarningSet == nil || set.Ended || set.Asked != b.Asked || !reflect.DeepEqual(set.Terms, b.Terms) {
-		b.changedAt = e.At // to call again changes nothing for those who read it
-	}
-	b.WarningSet, b.event, b.provisional = set, e.ID, provisional
+func byTime(a, b *alerts.Event) int {
+	return cmp.Or(a.At.Compare(b.At), bytes.Compare(a.ID[:], b.ID[:]))
 }
 
 func (b *book) takeAnswer(e *alerts.Event, a *alerts.WarningAnswered) {
-	if a.Version < b.Asked && a.Answer != sentToDoor { // whoever was sent is still on his way
-		return
-	}
-	now := said{a.Answer, a.Way, e.Actor, e.At, false}
-	b.lastSaid[e.Actor] = e.At
-	for _, v := range a.Told {
-		b.said[answerKey{e.Actor, v}] = said{a.Answer, a.Way, e.Actor, e.At, true}
-	}
-	for _, v := range a.Villages {
-		switch a.Answer {
-		case reached:
-			b.byHand[v] = cmp.Or(b.byHand[v], now)
-		case sentToDoor:
+	now := said{answer: a.Answer, way: a.Way, by: e.Actor, at: e.At, earlier: a.Earlier}
+	switch {
+	case a.Answer == sentToDoor: // he is on his way, whatever the version
+		for _, v := range a.Villages {
 			b.doors[v] = e.At
-		default:
-			b.said[answerKey{e.Actor, v}] = now
+		}
+	case a.Version < b.Asked, b.isVoid(e):
+	case a.Answer == reached:
+		for _, v := range a.Villages {
+			b.byHand[v] = cmp.Or(b.byHand[v], now)
+		}
+	default:
+		b.lastSaid[e.Actor], b.answers[e.Actor] = e.At, max(b.answers[e.Actor], a.Earlier+1)
+		for k, v := range slices.Concat(a.Villages, a.Told) {
+			now.ofTownship = k >= len(a.Villages)
+			if key := (answerKey{e.Actor, v}); a.Earlier >= b.said[key].earlier {
+				b.said[key] = now
+			}
 		}
 	}
 }
 
 func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
-	key, now := keyOf(t.Person, t.Way), try{t.Number, Result(t.Result), e.Station, e.At, e.At}
+	key, now := keyOf(t.Person, t.Way), try{t.Number, Result(t.Result), sender{e.Station, t.Way}, e.At, t.Answers}
 	if t.Way == api.BySMS && now.result == Sent {
 		b.texted[t.Person] = true
+	}
+	if b.isVoid(e) {
+		return
 	}
 	if round != b.Round {
 		if round >= b.Asked && round < b.Round && now.result.wentOut() {
@@ -267,16 +253,15 @@ func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
 	}
 	switch now.result {
 	case begun:
-		b.spent[sender{e.Station, t.Way}]++
+		b.spent[now.by]++
 	case PutOff:
-		b.spent[sender{e.Station, t.Way}]--
+		b.spent[now.by]--
 	}
 	list := b.tries[key]
 	k, found := slices.BinarySearchFunc(list, t.Number, func(t try, number int) int { return t.number - number })
 	if !found {
 		b.tries[key] = slices.Insert(list, k, now)
 	} else if now.result.weight() > list[k].result.weight() {
-		now.began = list[k].began
 		list[k] = now
 	}
 }

@@ -38,8 +38,9 @@ type Try struct {
 	Township    string // the number to ring there; may be empty
 	Ended       bool
 
-	round uint64
-	way   string // as recorded
+	round   uint64
+	way     string // as recorded
+	answers int    // that the person had given
 }
 
 // tryID names a try.
@@ -51,6 +52,10 @@ type tryID struct {
 }
 
 func (t Try) id() tryID { return tryID{t.Warning, t.round, keyOf(t.Person, t.way), t.Number} }
+
+func (t Try) note(result Result) alerts.WarningTry {
+	return alerts.WarningTry{Person: t.Person, Way: t.way, Number: t.Number, Result: string(result), Answers: t.answers}
+}
 
 // caller has this station's timers. Only results is used outside the tick.
 type caller struct {
@@ -128,7 +133,7 @@ func (c *caller) tick(current []*book, ways Ways) {
 		var notes []alerts.WarningTry
 		for _, r := range results {
 			if r.Warning == b.Warning && r.round == b.Round {
-				notes = append(notes, alerts.WarningTry{Person: r.Person, Way: r.way, Number: r.Number, Result: string(r.result)})
+				notes = append(notes, r.note(r.result))
 			}
 		}
 		tries, more := c.choose(c.rollOf(b), ways)
@@ -149,7 +154,8 @@ func (c *caller) record(b *book, notes []alerts.WarningTry) bool {
 	for part := range slices.Chunk(notes, alerts.MaxWarningTries) {
 		body := &alerts.WarningTried{Warning: b.Warning, Round: b.Round, Tries: part}
 		c.lastEvent = time.Now()
-		if _, err := c.bell.Door.Make(alerts.Event{Cell: c.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Kind: body.Kind(), Body: body}); err != nil {
+		e := alerts.Event{Cell: c.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Prev: b.pending[b.Round], Kind: body.Kind(), Body: body}
+		if _, err := c.bell.Door.Make(e); err != nil {
 			c.cfg.Log.Warn("tries of a warning not recorded; another station will make them", zap.String("warning", b.Warning), zap.Error(err))
 			return false
 		}

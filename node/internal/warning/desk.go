@@ -190,8 +190,8 @@ func (r *Room) decide(ctx context.Context, who alerts.Subject, set *alerts.Warni
 		return api.WarningView{}, invalid("terms.until", "until must be within the next 7 days", "截止时间要在今后 7 天之内；到时还没过去，可以再延长")
 	}
 	var after []alerts.Hash
-	if old != nil && old.provisional {
-		after = append(after, old.event)
+	if old != nil {
+		after = old.pending[old.Version]
 	}
 	return r.submit(ctx, who, set, after...)
 }

@@ -38,12 +38,12 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 		tries: map[sender]int{}, busy: map[sender]time.Duration{}, seen: map[alerts.PersonID]bool{},
 	}
 	f.Way, f.AsksAgain = wayOf(set.Terms), old != nil && set.Asked > old.Asked
-	next := book{WarningSet: set}
+	next := book{}
 	if old != nil && !f.AsksAgain {
 		next = *old
-		next.WarningSet = set
 		maps.Copy(f.tries, old.spent)
 	}
+	next.WarningSet = set
 	f.checkLines(r.cfg.LineLacks(set.Terms))
 	f.play(newRoll(&next, r.county(planKeptFor)))
 	return f.WarningForecast, nil

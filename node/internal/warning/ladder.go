@@ -112,10 +112,10 @@ func (l *ladder) textBesideCalls(d due, e entry) {
 		return
 	}
 	d.tryKey = tryKey{d.who.id, api.BySMS}
-	switch texts := l.history(d.person, api.BySMS); {
+	switch texts, call := l.history(d.person, api.BySMS), l.history(d.person, api.ByCall).last.result; {
 	case e.state == answered:
 		l.once(d)
-	case texts.made == 0, texts.last.result == Failed, l.history(d.person, api.ByCall).last.result == noWay:
+	case texts.made == 0, texts.last.result == Failed, call == noWay, call == Failed:
 		l.repeated(d)
 	}
 }

@@ -89,7 +89,7 @@ type history struct {
 
 func (b *book) history(who alerts.PersonID, way string) (h history) {
 	for _, t := range b.tries[tryKey{who, way}] {
-		if t.result.counts() && t.began.After(b.lastSaid[who]) {
+		if t.result.counts() && t.answers >= b.answers[who] {
 			h.made++
 		}
 		h.last = t
@@ -99,6 +99,13 @@ func (b *book) history(who alerts.PersonID, way string) (h history) {
 
 func (h history) usedUp() bool {
 	return h.made >= maxTries || h.last.result == WrongNumber || h.last.number >= maxNumber
+}
+
+// failed reports whether a sender has failed at one of a person's tries in this round.
+func (b *book) failed(s sender, key tryKey) bool {
+	return slices.ContainsFunc(b.tries[key], func(t try) bool {
+		return t.result == Failed && (t.by == s || s == anyLine && t.by.way == ByLine)
+	})
 }
 
 // wasTried reports whether a way has tried a person since everybody was asked.

@@ -41,17 +41,34 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 	now, entries := r.bell.Now(), one.entries
 	v = api.WarningView{
 		ID: one.Warning, Version: one.Version, Asked: one.Asked, Terms: one.Terms, State: one.state(now), IssuedAt: one.issuedAt,
-		ChangedAt: one.changedAt, Provisional: one.provisional,
+		ChangedAt: one.changedAt, Provisional: one.pending[one.Version] != nil,
 	}
 	v.Terms.Villages = nil
 	if own := inAreaOf(who, entries); len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
+		v.Conflict = r.shownConflict(one)
 	}
 	if d, called := one.dutyOf(who.Person); called {
 		v.Mine = r.shownDuty(one, d)
 	}
 	home := cmp.Or(one.plan.around[r.bell.County.CurrentHome(who.Home)], one.plan.around[who.Station])
 	return v, v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home })
+}
+
+func (r *Room) shownConflict(one roll) *api.WarningConflict {
+	c := one.conflict
+	if c == nil {
+		return nil
+	}
+	set := setOf(c.lost)
+	out := &api.WarningConflict{By: r.nameOf(c.lost.Actor), Terms: set.Terms, Ended: set.Ended, WonBy: r.nameOf(c.won.Actor), WonAt: c.won.At}
+	for _, id := range set.Terms.Villages {
+		if !slices.Contains(one.Terms.Villages, id) {
+			out.Unwarned = append(out.Unwarned, one.plan.village(id).Name)
+		}
+	}
+	out.Terms.Villages = nil
+	return out
 }
 
 func inAreaOf(who alerts.Subject, entries []entry) []entry {
@@ -132,6 +149,7 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 	out.Rows = make([]api.WarningRow, len(entries))
 	for k, e := range entries {
 		out.Rows[k] = r.row(one, e, alive)
+		out.Rows[k].Ring = one.whomToRing(who.Person, e, out.Rows[k].People)
 		out.Total = addUp(out.Total, out.Rows[k].Numbers)
 	}
 	return out, nil
@@ -156,7 +174,6 @@ func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.Warni
 	for _, p := range e.people {
 		row.People = append(row.People, one.shownPerson(p, e.id))
 	}
-	row.Ring = one.whomToRing(e, row.People)
 	return row
 }
 
@@ -174,7 +191,7 @@ func (r roll) shownPerson(p *person, village string) api.WarningPerson {
 }
 
 // whomToRing prefers who has answered, then who has picked up, then who has not been tried out. people are the village's.
-func (r roll) whomToRing(e entry, people []api.WarningPerson) *api.WarningPerson {
+func (r roll) whomToRing(asker alerts.PersonID, e entry, people []api.WarningPerson) *api.WarningPerson {
 	worth := slices.DeleteFunc(slices.Clone(people), func(p api.WarningPerson) bool {
 		return p.Phone == "" || p.Answer == away || p.Last == string(WrongNumber)
 	})
@@ -182,7 +199,9 @@ func (r roll) whomToRing(e entry, people []api.WarningPerson) *api.WarningPerson
 		return cmp.Or(trueFirst(a.Answer == gotIt, b.Answer == gotIt), trueFirst(a.Last == string(NoKey), b.Last == string(NoKey)))
 	})
 	inVain := len(worth) == 0 || e.state == silent && (worth[0].Last == string(NoAnswer) || worth[0].Last == string(Busy))
-	if township := r.plan.townships[e.Township]; inVain && len(township) > 0 && township[0].number != "" {
+	township := r.plan.townships[e.Township]
+	canRingTownship := len(township) > 0 && township[0].number != "" && !has(township, asker)
+	if inVain && canRingTownship {
 		return new(r.shownPerson(township[0], e.id))
 	}
 	if len(worth) == 0 {

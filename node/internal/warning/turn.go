@@ -43,9 +43,9 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 		if way := t.ownWay(d, waited); way != "" {
 			t.room[way]--
 			try := t.newTry(d, way)
-			tries, notes = append(tries, try), append(notes, alerts.WarningTry{Person: d.person, Way: try.way, Number: d.number})
+			tries, notes = append(tries, try), append(notes, try.note(begun))
 		} else if result, is := t.clerksNote(d, waited); is {
-			notes = append(notes, alerts.WarningTry{Person: d.person, Way: d.way, Number: d.number, Result: string(result)})
+			notes = append(notes, alerts.WarningTry{Person: d.person, Way: d.way, Number: d.number, Result: string(result), Answers: r.answers[d.person]})
 		}
 	}
 	return tries, notes
@@ -90,7 +90,7 @@ func (t *turn) ageOf(key tryKey, of try) time.Duration {
 }
 
 func (t *turn) lost(key tryKey, of try) bool {
-	if of.station == t.bell.Self.Station { // before a restart
+	if of.by.station == t.bell.Self.Station { // before a restart
 		return !t.underWay[tryID{t.roll.Warning, t.roll.Round, key, of.number}]
 	}
 	return t.ageOf(key, of) >= lostAfter
@@ -115,12 +115,20 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 	if way == api.ByCall && t.posts && !t.bell.Self.Kind.Trusted() {
 		order = slices.Insert(order, 0, anyLine)
 	}
+	// Who has failed comes last, as a gateway without credit must. Its fault may have passed, so it does not wait for a busy modem.
+	failed := func(s sender) bool { return t.roll.failed(s, d.tryKey) }
+	slices.SortStableFunc(order, func(a, b sender) int { return trueFirst(!failed(a), !failed(b)) })
+	silence := waited
 	for before, s := range order {
-		if s.station == self && t.room[s.way] > 0 && (before == 0 || waited >= time.Duration(before)*standInAfter) {
+		if failed(s) {
+			silence = waited
+		}
+		hasTurn := before == 0 || silence >= time.Duration(before)*standInAfter
+		if s.station == self && t.room[s.way] > 0 && hasTurn {
 			return s.way
 		}
 		if quiet, known := t.quiet[s]; known {
-			waited = min(waited, quiet-activeFor)
+			silence = min(silence, quiet-activeFor)
 		}
 	}
 	return ""
@@ -151,7 +159,7 @@ func (t *turn) newTry(d due, way string) Try {
 	b := t.roll.book
 	try := Try{
 		Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: d.person, Way: way, Number: d.number, ForTownship: d.forTownship,
-		Ended: b.Ended, round: b.Round, way: way,
+		Ended: b.Ended, round: b.Round, way: way, answers: b.answers[d.person],
 	}
 	if b.Ended {
 		try.way = byEnd

@@ -102,7 +102,7 @@ func (r roll) notice(who alerts.PersonID, d duty) Notice {
 	case r.Ended:
 		n.Key, n.News = byEnd, true
 	case d.answer == "":
-		n.Key, n.Asks = fmt.Sprint(r.Version, max(r.history(who, byPage).last.number, 1), r.lastSaid[who].Unix()), true
+		n.Key, n.Asks = fmt.Sprint(r.event.ID, max(r.history(who, byPage).last.number, 1), r.answers[who]), true
 	default:
 		n.Key, n.News = n.Title+r.message(duty{}), r.lastSaid[who].Before(r.changedAt)
 		n.Text = "已记下您的答复。" + n.Text

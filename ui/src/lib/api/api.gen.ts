@@ -8232,29 +8232,25 @@ export interface WarningAnswerRequest {
    */
   village?: string;
 }
-export interface WarningDoor {
-  address: string;
-  id: string;
-  name: string;
-  phone: string;
-}
-export interface WarningDoors {
-  doors: WarningDoor[];
-}
-export interface WarningDraft {
+export interface WarningConflict {
   /**
-   * of a change: every village answers anew. Another hazard, a higher level and a new order to move always ask that
+   * the name of who made it
    */
-  ask_again?: boolean;
+  by: string;
   /**
-   * client-generated id; a retry with the same id sends no second warning
+   * it was the end
    */
-  id?: string;
+  ended?: boolean;
   terms: WarningTerms;
   /**
-   * of a change: the version that the desk saw
+   * the names of the villages that it added, and that the warning lacks
    */
-  version?: number;
+  unwarned?: string[];
+  won_at: string;
+  /**
+   * the name of who made the version that stood
+   */
+  won_by: string;
 }
 export interface WarningTerms {
   /**
@@ -8295,6 +8291,30 @@ export interface WarningTerms {
    * ids of GET /v1/warnings/villages
    */
   villages?: string[];
+}
+export interface WarningDoor {
+  address: string;
+  id: string;
+  name: string;
+  phone: string;
+}
+export interface WarningDoors {
+  doors: WarningDoor[];
+}
+export interface WarningDraft {
+  /**
+   * of a change: every village answers anew. Another hazard, a higher level and a new order to move always ask that
+   */
+  ask_again?: boolean;
+  /**
+   * client-generated id; a retry with the same id sends no second warning
+   */
+  id?: string;
+  terms: WarningTerms;
+  /**
+   * of a change: the version that the desk saw
+   */
+  version?: number;
 }
 export interface WarningDuty {
   /**
@@ -8416,6 +8436,7 @@ export interface WarningView {
    * when it was last updated, or ended
    */
   changed_at: string;
+  conflict?: WarningConflict;
   id: string;
   issued_at: string;
   /**

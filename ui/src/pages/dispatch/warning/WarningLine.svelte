@@ -2,6 +2,7 @@
   import type { WarningView } from '../../../lib/api/api';
   import DrillMark from '../../../parts/DrillMark.svelte';
   import { warningTitle } from '../../../words/warning';
+  import { say } from '../../../words/words.svelte';
   import { tallyWords, unanswered } from './tally';
 
   // One line for a warning, which leads to its roll.
@@ -14,6 +15,7 @@
   {#if w.terms.drill}<DrillMark />{/if}
   <strong>{warningTitle(w.terms)}</strong>
   <span>{tallyWords(w)}</span>
+  {#if w.conflict}<strong class="badge">{say('roll.conflict')}</strong>{/if}
   <span aria-hidden="true">›</span>
 </button>
 
@@ -32,7 +34,7 @@
     text-align: left;
     outline-offset: -3px;
   }
-  strong + span {
+  strong:first-of-type + span {
     flex: 1;
   }
   .lacks {
