@@ -83,12 +83,17 @@ func (d *Disk) OpenReadOnly(store, cell, path string) (*DB, error) {
 
 func (b *DB) open(path string, readOnly bool) error {
 	b.path = path
+	var file *os.File
+	openFile := func(name string, flag int, mode os.FileMode) (_ *os.File, err error) {
+		file, err = os.OpenFile(name, flag, mode)
+		return file, err
+	}
 	// The free list is stored in the file. If bbolt had to rebuild it, it would read every page in a goroutine of its
 	// own, where a damaged one ends the process.
 	open := func(readOnly bool) error {
 		return Guarded(func() (err error) {
 			b.db, err = bbolt.Open(path, 0o600, &bbolt.Options{
-				Timeout: lockTimeout, FreelistType: bbolt.FreelistMapType, ReadOnly: readOnly,
+				Timeout: lockTimeout, FreelistType: bbolt.FreelistMapType, ReadOnly: readOnly, OpenFile: openFile,
 			})
 			return err
 		})
@@ -99,7 +104,7 @@ func (b *DB) open(path string, readOnly bool) error {
 		// yet, for which a damaged file could make it allocate all memory.
 		if err = open(true); err == nil {
 			if err = checkFile(path); err != nil || !readOnly {
-				err = errors.Join(err, b.db.Close())
+				err = errors.Join(err, unlock(file), b.db.Close())
 			}
 		}
 	} else if errors.Is(err, os.ErrNotExist) {

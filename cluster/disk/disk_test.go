@@ -3,7 +3,10 @@ package disk
 import (
 	"errors"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"sync"
+	"sync/atomic"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -154,4 +157,32 @@ func TestCloseGivesUpOnHungDisk(t *testing.T) {
 		t.Errorf("closed with %v", err)
 	}
 	tx.Rollback()
+}
+
+// Between fork and exec a child shares all open files, and their locks. In virtual time, where lockTimeout passes at once, a
+// station found its own file in use when another test started a program.
+func TestAFileOpensWhileProgramsAreStarted(t *testing.T) {
+	var done atomic.Bool
+	var starter sync.WaitGroup
+	defer starter.Wait()
+	defer done.Store(true)
+	starter.Go(func() {
+		for !done.Load() {
+			_ = exec.Command("true").Run()
+		}
+	})
+	synctest.Test(t, func(t *testing.T) {
+		dir := t.TempDir()
+		d := Open(dir, new(FaultInjector).Faults(), zap.NewNop())
+		defer d.Close()
+		for range 2000 {
+			b, err := d.Open("record", "c", filepath.Join(dir, "x.db"), bucket)
+			if err == nil {
+				err = b.Close()
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+		}
+	})
 }
