@@ -194,7 +194,7 @@ func TestAnAlarmDoesNotWaitForItsTexts(t *testing.T) {
 // told that the alert was kept although its words were lost.
 func TestARepetitionOfAPendingAlertComesAfterIt(t *testing.T) {
 	d, c := doorAt(t, roomtest.Box)
-	for k := range 40 {
+	for k := range 1000 {
 		alert := c.Alert(volunteer, "fire")
 		alert.Note = "柴垛着火"
 		first, err := d.Raise(t.Context(), c.Subject(volunteer), strconv.Itoa(k), *alert)
@@ -202,14 +202,14 @@ func TestARepetitionOfAPendingAlertComesAfterIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		if first.Event[0] == 0xff {
-			continue // its salt is random, and maxShift may not be enough; a fixed event follows below
+			t.Fatalf("alert %d leaves too few hashes above %s", k, first.Event.Short())
 		}
 		e := alerts.Event{Cell: roomtest.Cell, Incident: first.Incident, Actor: volunteer, Client: strconv.Itoa(k), Kind: alerts.KindRaised, Body: alert}
 		if _, err := d.makeRepetition(e, first.Event); err != nil {
 			t.Fatalf("alert %d: %v", k, err)
 		}
 	}
-	high := alerts.Hash{0xff, 0xf0} // one hash in 4,096 is greater
+	high := alerts.Hash{0xff, 0xf0} // of an older program; one hash in 4,096 is greater
 	e := alerts.Event{Station: roomtest.Box, Kind: alerts.KindRaised, At: time.Unix(0, 0), Body: &alerts.Raised{Category: "fire"}}
 	if got := d.signAfter(e, high).ID; bytes.Compare(got[:], high[:]) <= 0 {
 		t.Errorf("the repetition %s does not come after %s", got.Short(), high.Short())

@@ -30,7 +30,7 @@ type madeEvent struct {
 // makeLocked signs e, checks with the rules that it would be accepted on what is known here, and puts it into the
 // pending set, which also sends it to other stations. The caller holds mu.
 func (d *Door) makeLocked(e alerts.Event, added ...attachments.Taken) (madeEvent, error) {
-	e, texts, err := d.signLocked(e)
+	e, texts, err := d.signRepeatableLocked(e)
 	if err != nil {
 		return madeEvent{}, err
 	}

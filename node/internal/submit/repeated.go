@@ -185,8 +185,19 @@ func (d *Door) makeRepetition(e alerts.Event, first alerts.Hash) (madeEvent, err
 	return d.putLocked(i, e, texts), nil
 }
 
-// maxShift is how many milliseconds signAfter may add. Of n random hashes, none is greater than a given one in about 1 case of n;
-// such an alert gets no repetition while it is pending.
+// signRepeatableLocked is signLocked, but gives an alert's texts new salts until its hash leaves signAfter room above it.
+func (d *Door) signRepeatableLocked(e alerts.Event) (alerts.Event, []attachments.Taken, error) {
+	for {
+		signed, texts, err := d.signLocked(e)
+		if e.Kind != alerts.KindRaised || len(texts) == 0 || signed.ID[0] < 0xff {
+			return signed, texts, err
+		}
+		d.attachments.Discard(texts)
+	}
+}
+
+// maxShift is how many milliseconds signAfter may add. At least 1 hash in 256 fits, except after an older program's alert: about
+// 1 in maxShift of those gets no repetition while it is pending.
 const maxShift = 30_000
 
 // signAfter returns the repeated alert e with a hash that sorts after first, or unchanged if it finds none.
