@@ -108,6 +108,11 @@ func TestWhoMayDoWhatWithAWarning(t *testing.T) {
 		}) {
 			t.Errorf("the file has %q", rows)
 		}
+		for _, want := range []string{"小计 曹家务乡：3 个村，已叫应 0 个。", "已叫应 1 个。1 个村报了数：应转移 9，已转移 3，要帮忙 1。"} {
+			if !strings.Contains(strings.Join(slices.Concat(rows...), "\n"), want) {
+				t.Errorf("the file lacks %q: %q", want, rows)
+			}
+		}
 	})
 }
 
@@ -256,6 +261,7 @@ func TestOfTwoChangesOfAWarningAcrossACutOneStandsAndDesksAreTold(t *testing.T) 
 			time.Sleep(10 * time.Second)
 			m.net.Split(westside, slices.DeleteFunc(slices.Clone(bigCounty), func(s string) bool { return slices.Contains(westside, s) }))
 			act()
+			time.Sleep(30 * time.Second)
 			m.net.Heal()
 			m.eventually(2*time.Minute, "both desks show the same", func() bool {
 				v = west.List(atWest).Warnings[0]
@@ -270,29 +276,35 @@ func TestOfTwoChangesOfAWarningAcrossACutOneStandsAndDesksAreTold(t *testing.T) 
 			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 2, Step: "call_again"}))
 			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 3, Answer: "reached", Village: villages[0]}, ""))
 			must(centre.Change(ctx, atCentre, id, to(1, "red", "马上转移")))
-			time.Sleep(30 * time.Second)
 		})
 		if v.Terms.Level != "red" || v.Tally.Answered != 0 {
 			t.Fatalf("the warning is %s, and %d villages have answered; want red and none", v.Terms.Level, v.Tally.Answered)
 		}
-		if c := v.Conflict; c == nil || c.Terms.Advice != "看好河堤" || !c.WonAt.Equal(v.ChangedAt) || len(c.Unwarned) != len(villages)-1 {
-			t.Errorf("the desk is told %+v", c)
+		if c := v.Conflict; c == nil || c.Terms.Advice != "看好河堤" || !c.WonAt.Equal(v.ChangedAt) || v.Tally.Villages != len(villages) {
+			t.Errorf("the desk is told %+v, and the roll has %d of %d villages", c, v.Tally.Villages, len(villages))
 		}
 
 		v = apart(func() {
 			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 2, Step: "call_again"}))
 			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 3, Answer: "reached", Village: villages[0]}, ""))
 			must(centre.Change(ctx, atCentre, id, to(2, "red", "马上转移到中学")))
-			time.Sleep(30 * time.Second)
 		})
 		if v.Tally.Answered != 1 || v.Conflict != nil {
 			t.Errorf("after a call again that has lost, the desk is shown %+v and %+v; want the answer, and no notice", v, v.Tally)
 		}
 
 		v = apart(func() {
-			must(west.Change(ctx, atWest, id, to(3, "orange", "水在退")))
-			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 4, Step: "end"}))
-			time.Sleep(30 * time.Second)
+			must(west.Change(ctx, atWest, id, to(3, "red", "转移到小学")))
+			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 4, Answer: "reached", Village: villages[1]}, ""))
+			must(centre.Change(ctx, atCentre, id, to(3, "red", "小学进水，转移到体育馆")))
+		})
+		if v.Tally.Answered != 1 {
+			t.Errorf("%d villages have answered, although the second was sent to the wrong place", v.Tally.Answered)
+		}
+
+		v = apart(func() {
+			must(west.Change(ctx, atWest, id, to(4, "orange", "水在退")))
+			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 5, Step: "end"}))
 		})
 		if v.State != "ended" || v.Conflict != nil {
 			t.Errorf("after changes on one side only, the desk is shown %+v", v)

@@ -26,17 +26,17 @@ type WarningView struct {
 	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks: the villages of their area"`
 	MayChange   bool                `json:"may_change,omitempty" doc:"it is open, and all its villages are in this desk's area"`
 	Mine        *WarningDuty        `json:"mine,omitempty" doc:"for somebody who is called by name"`
-	Conflict    *WarningConflict    `json:"conflict,omitempty" doc:"for desks, until the next change"`
+	Conflict    *WarningConflict    `json:"conflict,omitempty" doc:"for desks, until the words change"`
 }
 
 // WarningConflict is a change that did not take effect, because another desk made one without knowing of it.
+// The villages that it added are warned all the same, unless the warning has ended.
 type WarningConflict struct {
-	By       string              `json:"by" doc:"the name of who made it"`
-	Terms    alerts.WarningTerms `json:"terms" doc:"without villages"`
-	Ended    bool                `json:"ended,omitempty" doc:"it was the end"`
-	Unwarned []string            `json:"unwarned,omitempty" doc:"the names of the villages that it added, and that the warning lacks"`
-	WonBy    string              `json:"won_by" doc:"the name of who made the version that stood"`
-	WonAt    time.Time           `json:"won_at"`
+	By    string              `json:"by" doc:"the name of who made it"`
+	Terms alerts.WarningTerms `json:"terms" doc:"without villages"`
+	Ended bool                `json:"ended,omitempty" doc:"it was the end"`
+	WonBy string              `json:"won_by" doc:"the name of who made the version that stood"`
+	WonAt time.Time           `json:"won_at"`
 }
 
 // WarningTally counts villages. Each is in one of the four states.

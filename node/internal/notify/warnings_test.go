@@ -244,11 +244,20 @@ func TestWhereNoStationCanCallAWarningIsTextedAgain(t *testing.T) {
 			p.t.Errorf("the people are %+v", row.People)
 		}
 		p.gets(township, 10*time.Second, red+"1个村没叫应：辛屯村")
-		p.gets(leader, 15*time.Minute, red, red)
+		p.gets(leader, 3*time.Minute, red)
+		p.gets(leader, 15*time.Minute, red)
 		n.step("call_again")
 		p.gets(leader, 20*time.Second, red)
+		if v := p.warnings.List(n.desk).Warnings[0]; v.ChangedAt != v.IssuedAt {
+			p.t.Errorf("calling again has changed the warning: %+v", v)
+		}
+		n.draft.Terms.Advice = "改去体育馆"
+		n.took(p.warnings.Change(p.t.Context(), n.desk, n.id, n.draft))
+		if got := p.gets(leader, 30*time.Second, red); !strings.Contains(fmt.Sprint(got), "体育馆") {
+			p.t.Errorf("%q lacks the new words", got)
+		}
 		numbers := api.WarningNumbersRequest{Village: n.draft.Terms.Villages[0], ToMove: 5}
-		if v, _ := p.warnings.Count(p.t.Context(), n.desk, n.id, numbers); n.is("answered").Answer.Way != "desk" || v.ChangedAt != v.IssuedAt {
+		if v, _ := p.warnings.Count(p.t.Context(), n.desk, n.id, numbers); n.is("answered").Answer.Way != "desk" {
 			p.t.Errorf("the warning is %+v", v)
 		}
 	})

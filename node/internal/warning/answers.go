@@ -61,7 +61,7 @@ func (r *Room) add(ctx context.Context, who alerts.Subject, b *book, fact alerts
 		return api.WarningView{}, problem(http.StatusForbidden, "forbidden", "you have changed your answer or numbers too often", "tell the township's desk",
 			"您改的次数太多了。请打电话告诉乡镇，由值班台记下")
 	}
-	return r.submit(ctx, who, fact, b.pending[b.Asked]...)
+	return r.submit(ctx, who, fact, b.pending[b.worded]...)
 }
 
 func (r roll) entry(village string) (entry, bool) {

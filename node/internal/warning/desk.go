@@ -165,6 +165,8 @@ func (r *Room) draft(who alerts.Subject, old *book, d api.WarningDraft) (*alerts
 		graver := rankOf(d.Terms.Level) > rankOf(old.Terms.Level) || d.Terms.Move && !old.Terms.Move
 		if d.AskAgain || graver || d.Terms.Hazard != old.Terms.Hazard {
 			set.Asked, set.Round = set.Version, set.Version
+		} else if !sameWords(set.Terms, old.Terms) { // the last text of a silent village may name a shelter that is flooded now
+			set.Round = set.Version
 		}
 	}
 	p, chosen := r.county(0), map[*village]bool{}

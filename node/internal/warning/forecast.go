@@ -41,7 +41,11 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	next := book{}
 	if old != nil && !f.AsksAgain {
 		next = *old
+	}
+	if old != nil && set.Round == old.Round {
 		maps.Copy(f.tries, old.spent)
+	} else {
+		next.tries = nil
 	}
 	next.WarningSet = set
 	f.checkLines(r.cfg.LineLacks(set.Terms))
@@ -91,7 +95,9 @@ func (f *forecast) play(r roll) {
 				continue
 			}
 			more = true
-			f.try(k, e, e.people[rank])
+			if p := e.people[rank]; r.answerOf(p.id, e.id) == "" && !r.history(p.id, f.Way).usedUp() {
+				f.try(k, e, p)
+			}
 		}
 	}
 	longest, modems := map[string]time.Duration{}, map[alerts.StationID]bool{}

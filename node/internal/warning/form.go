@@ -43,14 +43,35 @@ func (r *Room) Form(who alerts.Subject, id string) (sheet.Form, error) {
 		f.Total[7], f.Total[8], f.Total[9] = t.ToMove, t.Moved, t.NeedHelp
 		f.Notes = append(f.Notes, fmt.Sprintf("人数合计只含报了数的 %d 个村，最早的数是%s报的。", t.Villages, clock(t.Oldest)))
 	}
+	f.Notes = append(f.Notes, subtotals(roll.Rows)...)
 	if w.Asked > 1 {
 		f.Notes = append(f.Notes, "预警更新后各村重新应答过，表中是最新的级别和最近一次的应答。")
 	}
 	if w.State == "ended" {
 		f.Notes = append(f.Notes, "已于"+clock(w.ChangedAt)+"解除。")
 	}
-	f.Notes = append(f.Notes, "没叫应：几遍都叫过了。还在叫：还没叫完。人工记的：应答人一栏是记录的值班员。")
+	f.Notes = append(f.Notes, "没叫应：几遍都没人答复，或负责人不在村里，或电话打不出去。还在叫：还没叫完。人工记的：应答人一栏是记录的值班员。")
 	return f, nil
+}
+
+// subtotals returns a line for each township of the sorted rows. As rows of the table they would spoil its sums and filters.
+func subtotals(rows []api.WarningRow) (lines []string) {
+	for len(rows) > 0 {
+		township, villages, woken := rows[0].Village.Township, 0, 0
+		var t *api.WarningTotal
+		for ; len(rows) > 0 && rows[0].Village.Township == township; rows = rows[1:] {
+			villages, t = villages+1, addUp(t, rows[0].Numbers)
+			if rows[0].State == answered {
+				woken++
+			}
+		}
+		line := fmt.Sprintf("小计 %s：%d 个村，已叫应 %d 个。", cmp.Or(township, "没写乡镇的"), villages, woken)
+		if t != nil {
+			line += fmt.Sprintf("%d 个村报了数：应转移 %d，已转移 %d，要帮忙 %d。", t.Villages, t.ToMove, t.Moved, t.NeedHelp)
+		}
+		lines = append(lines, line)
+	}
+	return lines
 }
 
 func formRow(row api.WarningRow) []any {

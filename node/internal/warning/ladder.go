@@ -117,6 +117,8 @@ func (l *ladder) textBesideCalls(d due, e entry) {
 		l.once(d)
 	case texts.made == 0, texts.last.result == Failed, call == noWay, call == Failed:
 		l.repeated(d)
+	default:
+		l.age(d.tryKey, texts.last) // the pause before a repeat runs from now
 	}
 }
 

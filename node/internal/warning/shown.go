@@ -62,11 +62,6 @@ func (r *Room) shownConflict(one roll) *api.WarningConflict {
 	}
 	set := setOf(c.lost)
 	out := &api.WarningConflict{By: r.nameOf(c.lost.Actor), Terms: set.Terms, Ended: set.Ended, WonBy: r.nameOf(c.won.Actor), WonAt: c.won.At}
-	for _, id := range set.Terms.Villages {
-		if !slices.Contains(one.Terms.Villages, id) {
-			out.Unwarned = append(out.Unwarned, one.plan.village(id).Name)
-		}
-	}
 	out.Terms.Villages = nil
 	return out
 }
@@ -193,12 +188,16 @@ func (r roll) shownPerson(p *person, village string) api.WarningPerson {
 // whomToRing prefers who has answered, then who has picked up, then who has not been tried out. people are the village's.
 func (r roll) whomToRing(asker alerts.PersonID, e entry, people []api.WarningPerson) *api.WarningPerson {
 	worth := slices.DeleteFunc(slices.Clone(people), func(p api.WarningPerson) bool {
-		return p.Phone == "" || p.Answer == away || p.Last == string(WrongNumber)
+		return p.Phone == "" || p.Last == string(WrongNumber)
 	})
 	slices.SortStableFunc(worth, func(a, b api.WarningPerson) int {
-		return cmp.Or(trueFirst(a.Answer == gotIt, b.Answer == gotIt), trueFirst(a.Last == string(NoKey), b.Last == string(NoKey)))
+		return cmp.Or(trueFirst(a.Answer == gotIt, b.Answer == gotIt), trueFirst(a.Answer != away, b.Answer != away),
+			trueFirst(a.Last == string(NoKey), b.Last == string(NoKey)))
 	})
-	inVain := len(worth) == 0 || e.state == silent && (worth[0].Last == string(NoAnswer) || worth[0].Last == string(Busy))
+	rungOut := func(p api.WarningPerson) bool {
+		return e.state == silent && (p.Last == string(NoAnswer) || p.Last == string(Busy))
+	}
+	inVain := len(worth) == 0 || worth[0].Answer == away || rungOut(worth[0])
 	township := r.plan.townships[e.Township]
 	canRingTownship := len(township) > 0 && township[0].number != "" && !has(township, asker)
 	if inVain && canRingTownship {

@@ -10,19 +10,22 @@ import (
 )
 
 // Across a cut, two desks can each make the next version of a warning. One of them loses, and so does whatever was built on it:
-// later versions, and the answers and tries that it asked for. Numbers cannot tell the two sides apart, so such an event names its
-// version in Prev while that is pending.
+// later versions, and the answers and tries for its words. Version numbers cannot tell the two sides apart, so such an event names
+// its version in Prev while that is pending. The villages that it added stay warned: they may be moving already.
 
 // versions is the fold of a warning's decisions.
 type versions struct {
 	*alerts.WarningSet               // the version in force
 	event              *alerts.Event // of that version
+	worded             uint64        // the latest version that changed the words, or asked again
 	issuedAt           time.Time
 	changedAt          time.Time
 
+	stood    map[uint64]*alerts.WarningSet
 	pending  map[uint64][]alerts.Hash // by version: the Prev of what is built on it
-	lost     map[alerts.Hash]bool
-	conflict *conflict // until the next change
+	lost     map[alerts.Hash]*alerts.WarningSet
+	added    []string  // the villages of those that lost
+	conflict *conflict // until the words change
 }
 
 // conflict is a change that has lost, and the version that stood instead.
@@ -30,10 +33,16 @@ type conflict struct{ lost, won *alerts.Event }
 
 // foldVersions chooses among the pending versions as the leader will.
 func foldVersions(ev *events) versions {
-	v := versions{pending: map[uint64][]alerts.Hash{}, lost: map[alerts.Hash]bool{}}
+	v := versions{stood: map[uint64]*alerts.WarningSet{}, pending: map[uint64][]alerts.Hash{}, lost: map[alerts.Hash]*alerts.WarningSet{}}
 	for _, l := range ev.recorded {
-		if setOf(&l.Event) != nil {
-			v.take(&l.Event, l.Verdict.Accepted())
+		switch {
+		case setOf(&l.Event) == nil:
+		case l.Verdict.Accepted():
+			v.win(&l.Event)
+		case l.Verdict.Lost != nil && v.WarningSet != nil:
+			v.lose(&l.Event)
+		default: // its maker had no right to it
+			v.lost[l.Event.ID] = setOf(&l.Event)
 		}
 	}
 	pending := slices.DeleteFunc(slices.Clone(ev.pending), func(e *alerts.Event) bool { return setOf(e) == nil })
@@ -41,11 +50,15 @@ func foldVersions(ev *events) versions {
 		return cmp.Or(cmp.Compare(setOf(a).Version, setOf(b).Version), byTime(a, b))
 	})
 	for _, e := range pending {
-		wins := v.WarningSet == nil || v.continuesWith(e)
-		if wins {
-			v.pending[setOf(e).Version] = []alerts.Hash{e.ID}
+		if v.WarningSet == nil || v.continuesWith(e) {
+			v.win(e)
+			v.pending[v.Version] = []alerts.Hash{e.ID}
+		} else {
+			v.lose(e)
 		}
-		v.take(e, wins)
+	}
+	if len(v.added) > 0 && !v.Ended { // an end was not meant for villages of which its maker did not know
+		v.WarningSet = widened(*v.WarningSet, v.added)
 	}
 	return v
 }
@@ -62,29 +75,57 @@ func (v *versions) continuesWith(e *alerts.Event) bool {
 }
 
 // isVoid reports whether an event was built on a version that has lost.
-func (v *versions) isVoid(e *alerts.Event) bool {
-	return slices.ContainsFunc(e.Prev, func(h alerts.Hash) bool { return v.lost[h] })
-}
+func (v *versions) isVoid(e *alerts.Event) bool { return len(e.Prev) > 0 && v.lost[e.Prev[0]] != nil }
 
-func (v *versions) take(e *alerts.Event, wins bool) {
+func (v *versions) win(e *alerts.Event) {
 	set := setOf(e)
-	if !wins {
-		v.lost[e.ID] = true
-		callsAgain := set.Round == set.Version && set.Asked < set.Version
-		if v.WarningSet != nil && !callsAgain && v.differsFrom(set) {
-			v.conflict = &conflict{lost: e, won: v.event}
-		}
-		return
-	}
 	if v.WarningSet == nil {
 		v.issuedAt = e.At
 	}
-	if v.WarningSet == nil || set.Asked != v.Asked || v.differsFrom(set) {
-		v.changedAt, v.conflict = e.At, nil // to call again changes nothing for those who read it
+	if !alike(set, v.WarningSet) {
+		v.changedAt = e.At
 	}
-	v.WarningSet, v.event = set, e
+	if v.WarningSet == nil || set.Ended || set.Asked != v.Asked || !sameWords(set.Terms, v.Terms) {
+		v.worded, v.conflict = set.Version, nil
+	}
+	if v.conflict != nil && alike(set, setOf(v.conflict.lost)) { // it was sent again
+		v.conflict = nil
+	}
+	v.WarningSet, v.event, v.stood[set.Version] = set, e, set
 }
 
-func (v *versions) differsFrom(set *alerts.WarningSet) bool {
-	return set.Ended != v.Ended || !reflect.DeepEqual(set.Terms, v.Terms)
+func (v *versions) lose(e *alerts.Event) {
+	set := setOf(e)
+	madeFrom := v.stood[set.Version-1]
+	if v.isVoid(e) {
+		madeFrom = v.lost[e.Prev[0]]
+	}
+	agrees := set.Ended && v.Ended || alike(set, v.WarningSet)
+	losesVillages := v.Ended && slices.ContainsFunc(set.Terms.Villages, func(id string) bool { return !slices.Contains(v.Terms.Villages, id) })
+	if !agrees && (losesVillages || !alike(set, madeFrom)) {
+		v.conflict = &conflict{lost: e, won: v.event}
+	}
+	v.lost[e.ID], v.added = set, append(v.added, set.Terms.Villages...)
+}
+
+// alike reports whether two versions read the same in a village, as after a call again or a widening. b may be nil.
+func alike(a, b *alerts.WarningSet) bool {
+	return b != nil && a.Ended == b.Ended && a.Asked == b.Asked && a.Terms.Until == b.Terms.Until && sameWords(a.Terms, b.Terms)
+}
+
+// sameWords reports whether terms differ at most in where and until when they hold.
+func sameWords(a, b alerts.WarningTerms) bool {
+	a.Villages, a.Until = b.Villages, b.Until
+	return reflect.DeepEqual(a, b)
+}
+
+func widened(set alerts.WarningSet, villages []string) *alerts.WarningSet {
+	all, seen := slices.Concat(set.Terms.Villages, villages), map[string]bool{}
+	set.Terms.Villages = nil
+	for _, id := range all {
+		if !seen[id] && len(seen) < alerts.MaxWarningVillages {
+			seen[id], set.Terms.Villages = true, append(set.Terms.Villages, id)
+		}
+	}
+	return &set
 }

@@ -8242,10 +8242,6 @@ export interface WarningConflict {
    */
   ended?: boolean;
   terms: WarningTerms;
-  /**
-   * the names of the villages that it added, and that the warning lacks
-   */
-  unwarned?: string[];
   won_at: string;
   /**
    * the name of who made the version that stood

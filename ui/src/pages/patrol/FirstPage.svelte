@@ -71,7 +71,7 @@
       {#if desk.own.duty}<OwnPosition own={desk.own} />{:else}<p class="quiet">{say('phone.duty.off')}</p>{/if}
     {/if}
     {#if !isNeverRung(desk) || desk.bell.view?.resting}<RestLine {desk} />{/if}
-    <IncidentList {desk} incidents={listed} {tasks} {ended} {select} />
+    <IncidentList {desk} incidents={listed} {tasks} {ended} warned={warnings.some((w) => w.state === 'open')} {select} />
     <Reviews {desk} />
     <BulletinButton {desk} open={() => open('bulletin')} />
     {#if mapped}<Colleagues {desk} {names} />{/if}

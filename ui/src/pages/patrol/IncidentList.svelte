@@ -24,7 +24,8 @@
 
   // The person's incidents by when they need him: alarms, what nobody has taken, today's work, and folded what can wait.
   // ended: tasks that remain of incidents that are not in the list, such as a second look after closing.
-  const { desk, incidents, tasks, ended, select }: { desk: Desk; incidents: Shown[]; tasks: DueView[]; ended: DueView[]; select: (id: string) => void } = $props();
+  // warned: a warning is open, so an empty list must not say that all is calm.
+  const { desk, incidents, tasks, ended, warned = false, select }: { desk: Desk; incidents: Shown[]; tasks: DueView[]; ended: DueView[]; warned?: boolean; select: (id: string) => void } = $props();
 
   const folding: Group[] = ['later', 'waiting', 'village', 'others'];
   /** A list of at most so many rows folds nothing. */
@@ -81,7 +82,7 @@
   {/if}
 {/each}
 {#if desk.feed.state !== 'up'}<p class="none quiet">{say('patrol.unknown')}</p>
-{:else if !incidents.length && !ended.length && !isReviewer(who, desk.county.categories)}<p class="none quiet">{say(hearsNoAlarm(who, desk.county.categories) ? 'group.none' : 'patrol.none')}</p>{/if}
+{:else if incidents.length + ended.length === 0 && !warned && !isReviewer(who, desk.county.categories)}<p class="none quiet">{say(hearsNoAlarm(who, desk.county.categories) ? 'group.none' : 'patrol.none')}</p>{/if}
 
 <style>
   h2 {

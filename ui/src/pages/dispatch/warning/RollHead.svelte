@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { WarningView } from '../../../lib/api/api';
   import Menu from '../../../parts/Menu.svelte';
-  import { minuteWords, warningTitle } from '../../../words/warning';
+  import { adviceWords, minuteWords, warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
   import Terms from './Terms.svelte';
 
@@ -27,11 +27,10 @@
   </Terms>
   {#if w.provisional}<p class="notice">{say('roll.provisional')}</p>{/if}
   {#if w.conflict}
-    {@const { by, terms, ended, unwarned, won_by, won_at } = w.conflict}
+    {@const { by, terms, ended, won_by, won_at } = w.conflict}
     <p class="notice" role="alert">
-      {ended ? say('roll.conflict.end', { by }) : say('roll.conflict.change', { by, title: warningTitle(terms), advice: terms.advice })}
-      {#if unwarned}{say('roll.conflict.unwarned', { villages: unwarned.join(say('roll.and')) })}{/if}
-      {say('roll.conflict.won', { by: won_by, time: minuteWords(won_at) })}
+      <strong>{say(w.state === 'open' ? 'roll.conflict.open' : 'roll.conflict.over', { by, winner: won_by, time: minuteWords(won_at) })}</strong><br />
+      {ended ? say('roll.conflict.end') : say('roll.conflict.change', { title: warningTitle(terms), time: minuteWords(terms.until * 1000), advice: adviceWords(terms) })}
     </p>
   {/if}
 </section>

@@ -17,6 +17,7 @@ test('no village that is silent or needs help is among the folded rest', () => {
 test('somebody is sent where nobody of the village can be rung', () => {
   expect(nextByHand(row('a', 'silent', { ring: cadre() }))).toBe('rang');
   expect(nextByHand(row('a', 'silent', { ring: cadre({ role: 'township_centre' }) }))).toBe('send');
+  expect(nextByHand(row('a', 'silent', { ring: cadre({ last: 'no_answer' }) }))).toBe('send');
   expect(nextByHand(row('a', 'nobody'))).toBe('send');
   expect(nextByHand(row('a', 'silent', { ring: cadre(), sent_to_door: at }))).toBe('found');
 });

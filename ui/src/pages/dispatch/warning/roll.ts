@@ -28,7 +28,8 @@ export function listsOf(rows: WarningRow[]): Record<'silent' | 'calling' | 'help
 /** The next step for a village that has not answered: somebody must go there if none of its people can be rung. */
 export function nextByHand(r: WarningRow): ByHand {
   if (r.sent_to_door) return 'found';
-  const canRing = r.ring?.phone && isOfVillage(r.ring);
+  const inVain = r.ring?.answer === 'away' || ['no_answer', 'busy'].includes(r.ring?.last ?? '');
+  const canRing = r.ring?.phone && isOfVillage(r.ring) && !inVain;
   return canRing || r.state === 'calling' ? 'rang' : 'send';
 }
 
