@@ -271,12 +271,16 @@ func TestOfTwoChangesOfAWarningAcrossACutOneStandsAndDesksAreTold(t *testing.T) 
 			return v
 		}
 
+		var page *screen
 		v := apart(func() {
 			must(west.Change(ctx, atWest, id, to(1, "yellow", "看好河堤", villages...)))
 			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 2, Step: "call_again"}))
 			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 3, Answer: "reached", Village: villages[0]}, ""))
 			must(centre.Change(ctx, atCentre, id, to(1, "red", "马上转移")))
+			time.Sleep(5 * time.Second)
+			page = m.screen("vol-n1", "n1", nil)
 		})
+		m.eventually(10*time.Second, "a village that the other side added is told", func() bool { return page.frame("warnings") != nil })
 		if v.Terms.Level != "red" || v.Tally.Answered != 0 {
 			t.Fatalf("the warning is %s, and %d villages have answered; want red and none", v.Terms.Level, v.Tally.Answered)
 		}

@@ -77,7 +77,7 @@ func New(cfg Config) *Room {
 func (r *Room) Tick(ways Ways) {
 	current, versions := r.current(), ""
 	for _, b := range current {
-		versions += fmt.Sprint(b.event.ID, b.state(r.bell.Now()))
+		versions += fmt.Sprint(b.event.ID, len(b.lost), b.state(r.bell.Now())) // one that has lost can add villages
 	}
 	if versions != r.told {
 		r.told = versions
