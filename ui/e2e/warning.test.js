@@ -141,6 +141,17 @@ inSmallCounty((seats) => {
     await total.getByText('300', { exact: true }).waitFor();
     await tian.getByText('田守业已报').waitFor();
 
+    // Another shelter reaches the villages that are moving, although the clerk ticks nothing.
+    await button(roll, /^更新或解除/).click();
+    await button(roll, '更新或扩大预警').click();
+    const change = desk.getByRole('dialog', { name: '更新或扩大预警' });
+    await change.getByLabel('要村里做什么').fill('安置点进水，改到中学。');
+    await button(change, '下一步').click();
+    await button(change, '发出更新').click();
+    await ringing(tian).getByText('改到中学').waitFor();
+    await button(ringing(tian), '收到').click();
+    await roll.getByText('还有 1 个村没叫应').waitFor();
+
     await button(roll, /^更新或解除/).click();
     await button(roll, '解除预警').click();
     await button(desk.getByRole('dialog'), '确定解除').click();

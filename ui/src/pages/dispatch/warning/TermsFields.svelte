@@ -1,11 +1,12 @@
 <script lang="ts">
+  import type { WarningTerms } from '../../../lib/api/api';
   import { clock } from '../../../lib/time/clock.svelte';
   import LengthLimit from '../../../parts/LengthLimit.svelte';
   import WarningLevel from '../../../parts/WarningLevel.svelte';
   import { say } from '../../../words/words.svelte';
-  import { hazards, levels, longest, timeField, type Fields } from './draft';
+  import { asksAgain, hazards, levels, longest, timeField, type Fields } from './draft';
 
-  let { fields = $bindable(), isChange }: { fields: Fields; isChange: boolean } = $props();
+  let { fields = $bindable(), before }: { fields: Fields; /** of a change */ before: WarningTerms | undefined } = $props();
 
   // Limits that changed while the field is being edited would disturb the typing.
   const [min, max] = [timeField(clock.now), timeField(clock.now + longest)];
@@ -38,8 +39,11 @@
       <input type="checkbox" disabled={fields.level === 'red'} bind:checked={() => fields.calls || fields.level === 'red', (on) => (fields.calls = on)} />
       <span>{say('roll.form.calls')} <small class="quiet">{say('roll.form.calls.means')}</small></span>
     </label>
-    {#if isChange}
-      <label class="choice"><input type="checkbox" bind:checked={fields.askAgain} /><span>{say('roll.form.ask_again')} <small class="quiet">{say('roll.form.ask_again.means')}</small></span></label>
+    {#if before}
+      <label class="choice">
+        <input type="checkbox" bind:checked={() => asksAgain(fields, before), (on) => (fields.askAgain = on)} />
+        <span>{say('roll.form.ask_again')} <small class="quiet">{say('roll.form.ask_again.means')}</small></span>
+      </label>
     {:else}
       <label class="choice"><input type="checkbox" bind:checked={fields.drill} /><span>{say('app.drill')} <small class="quiet">{say('roll.form.drill.means')}</small></span></label>
     {/if}

@@ -13,7 +13,7 @@
   import { Explained, reasonOf } from '../../../words/reason';
   import { minuteWords, warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
-  import { byTownship, fieldsOf, isAsSent, termsOf } from './draft';
+  import { asksAgain, byTownship, fieldsOf, isAsSent, termsOf } from './draft';
   import Terms from './Terms.svelte';
   import TermsFields from './TermsFields.svelte';
   import VillageChoice from './VillageChoice.svelte';
@@ -66,7 +66,7 @@
   async function forecast(): Promise<void> {
     const terms = termsOf(fields, warned);
     if (!terms?.villages?.length) throw new Explained(say('roll.form.no_village'));
-    const body = { terms, ...(of ? { version: of.version, ask_again: fields.askAgain } : {}) };
+    const body = { terms, ...(of ? { version: of.version, ask_again: asksAgain(fields, of.terms) } : {}) };
     review = { body, forecast: await desk.client.post<WarningForecast>(`/v1/warnings/forecast${of ? `?warning=${of.id}` : ''}`, body) };
     await tick();
     summary?.focus();
@@ -127,7 +127,7 @@
         {#if villages}<VillageChoice county={desk.county} {villages} {warned} bind:chosen={fields.villages} />
         {:else if busy}<p class="quiet">{say('app.loading')}</p>
         {:else}<p><button type="button" onclick={() => attempt(load)}>{say('signin.retry')}</button></p>{/if}
-        <TermsFields bind:fields isChange={of !== undefined} />
+        <TermsFields bind:fields before={of?.terms} />
       </div>
       <div class="foot end">
         <Trouble said={trouble} />

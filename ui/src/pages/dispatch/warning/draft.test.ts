@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WarningTerms, WarningView } from '../../../lib/api/api';
-import { fieldsOf, isAsSent, searchOf, termsOf } from './draft';
+import { asksAgain, fieldsOf, isAsSent, searchOf, termsOf } from './draft';
 
 const now = Date.parse('2027-07-31T02:10:00+08:00');
 const terms: WarningTerms = { hazard: 'flood', level: 'red', issuer: '县防指', advice: '转移', until: now / 1000 + 3600, move: true };
@@ -14,6 +14,13 @@ test('a new warning has no kind or level until they are chosen', () => {
 test('a change keeps the terms and every village that is warned', () => {
   const fields = { ...fieldsOf(terms, 'another issuer', now), villages: ['b', 'c'] };
   expect(termsOf(fields, ['a', 'b'])).toEqual({ ...terms, calls: false, drill: false, villages: ['a', 'b', 'c'] });
+});
+
+test('new advice to villages that are moving asks them again, unless the desk says otherwise', () => {
+  const same = fieldsOf(terms, '', now);
+  const changed = { ...same, advice: '改到中学' };
+  expect([same, changed, { ...changed, askAgain: false }].map((fields) => asksAgain(fields, terms))).toEqual([false, true, false]);
+  expect(asksAgain(changed, { ...terms, move: false })).toBe(false);
 });
 
 test('a retry notices that the first attempt was sent with other terms', () => {

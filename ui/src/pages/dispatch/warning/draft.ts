@@ -24,7 +24,8 @@ export type Fields = {
   move: boolean;
   calls: boolean;
   drill: boolean;
-  askAgain: boolean;
+  /** Undefined until the desk has chosen. */
+  askAgain?: boolean;
 };
 
 export const timeField = (at: number): string => inputTime(new Date(at).toISOString());
@@ -33,8 +34,11 @@ export const timeField = (at: number): string => inputTime(new Date(at).toISOStr
 export function fieldsOf(terms: WarningTerms | undefined, issuer: string, now: number): Fields {
   const { hazard = '', level = '', advice = '', move = false, calls = false, drill = false } = terms ?? {};
   const until = timeField(terms ? terms.until * 1000 : Math.ceil(now / hour + 24) * hour);
-  return { id: '', hazard, level, issuer: terms?.issuer ?? issuer, advice, until, villages: [], move, calls, drill, askAgain: false };
+  return { id: '', hazard, level, issuer: terms?.issuer ?? issuer, advice, until, villages: [], move, calls, drill };
 }
+
+/** Villages that are moving must hear of another shelter, unless the desk says that the change is slight. */
+export const asksAgain = (fields: Fields, before: WarningTerms): boolean => fields.askAgain ?? (before.move === true && fields.advice.trim() !== before.advice);
 
 /** Undefined until a kind and a level are chosen. A change keeps the villages that are warned. */
 export function termsOf({ hazard, level, issuer, advice, until, villages, move, calls, drill }: Fields, warned: string[]): WarningTerms | undefined {
