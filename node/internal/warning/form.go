@@ -11,8 +11,11 @@ import (
 	"hivemesh/node/sheet"
 )
 
+// calledToEnd stands for calling in the form of a warning that is over.
+const calledToEnd = "called_to_end"
+
 var formWords = map[string]string{
-	silent: "没叫应", nobody: "没有人可叫", calling: "还在叫", answered: "已叫应",
+	silent: "没叫应", nobody: "没有人可叫", calling: "还在叫", calledToEnd: "结束时还在叫", answered: "已叫应",
 	byPage: "页面", api.ByPush: "推送", api.BySMS: "短信", api.ByCall: "电话按键", byDesk: "人工记的",
 }
 
@@ -24,7 +27,7 @@ func (r *Room) Form(who alerts.Subject, id string) (sheet.Form, error) {
 	}
 	w, now := roll.Warning, r.bell.Now()
 	f := sheet.Form{
-		Title: title(w.Terms) + "叫应情况表", Landscape: true, Widths: []int{12, 16, 12, 10, 16, 18, 18, 9, 9, 9, 18},
+		Title: title(w.Terms) + "叫应情况表", Landscape: true, Widths: []int{12, 16, 14, 10, 16, 18, 18, 9, 9, 9, 18},
 		Subtitle: fmt.Sprintf("%s发布，%s转发，截至%s", w.Terms.Issuer, w.IssuedAt.In(alerts.ChinaTime).Format("2006年1月2日15:04"), clock(now)),
 		Table: sheet.Table{Name: "叫应情况", Headers: []string{
 			"乡镇", "村", "叫应情况", "应答人", "应答方式", "应答时间", "派人上门", "应转移", "已转移", "要帮忙", "报数时间",
@@ -35,6 +38,9 @@ func (r *Room) Form(who alerts.Subject, id string) (sheet.Form, error) {
 		return cmp.Or(cmp.Compare(a.Village.Township, b.Village.Township), cmp.Compare(a.Village.Name, b.Village.Name))
 	})
 	for _, row := range roll.Rows {
+		if row.State == calling && w.State != "open" {
+			row.State = calledToEnd
+		}
 		f.Rows = append(f.Rows, formRow(row))
 	}
 	f.Total = make([]any, len(f.Headers))
