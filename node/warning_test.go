@@ -285,7 +285,10 @@ func TestOfTwoChangesOfAWarningAcrossACutOneStandsAndDesksAreTold(t *testing.T) 
 			t.Fatalf("the warning is %s, and %d villages have answered; want red and none", v.Terms.Level, v.Tally.Answered)
 		}
 		if c := v.Conflict; c == nil || c.Terms.Advice != "看好河堤" || !c.WonAt.Equal(v.ChangedAt) || v.Tally.Villages != len(villages) {
-			t.Errorf("the desk is told %+v, and the roll has %d of %d villages", c, v.Tally.Villages, len(villages))
+			t.Fatalf("the desk is told %+v, and the roll has %d of %d villages", c, v.Tally.Villages, len(villages))
+		}
+		if c := v.Conflict; len(c.Added) != len(villages)-1 || len(c.Heard) != 1 || slices.Contains(c.Added, c.Heard[0]) {
+			t.Errorf("%q were added and %q heard the words that lost; want all but the first, and the first", c.Added, c.Heard)
 		}
 
 		v = apart(func() {

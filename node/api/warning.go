@@ -37,6 +37,8 @@ type WarningConflict struct {
 	Ended bool                `json:"ended,omitempty" doc:"it was the end"`
 	WonBy string              `json:"won_by" doc:"the name of who made the version that stood"`
 	WonAt time.Time           `json:"won_at"`
+	Added []string            `json:"added,omitempty" doc:"the names of the villages that it added: they stay warned, unless the warning is over"`
+	Heard []string            `json:"heard,omitempty" doc:"the names of this desk's villages that have answered only its words"`
 }
 
 // WarningTally counts villages. Each is in one of the four states.

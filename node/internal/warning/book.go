@@ -115,6 +115,7 @@ type book struct {
 	lastSaid map[alerts.PersonID]time.Time
 	answers  map[alerts.PersonID]int // how often each has answered since everybody was asked
 	byHand   map[string]said         // by village: a desk has reached somebody
+	misled   map[string]bool         // by village: it has answered words that lost
 	doors    map[string]time.Time
 	numbers  map[string]counted
 	tries    map[tryKey][]try // of this round, by number
@@ -175,7 +176,8 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 	b := &book{
 		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
 		tries: map[tryKey][]try{}, earlier: map[tryKey]bool{}, texted: map[alerts.PersonID]bool{}, spent: map[sender]int{},
-		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{}, versions: foldVersions(ev),
+		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{},
+		misled: map[string]bool{}, versions: foldVersions(ev),
 	}
 	if b.WarningSet == nil {
 		return nil
@@ -221,7 +223,11 @@ func (b *book) takeAnswer(e *alerts.Event, a *alerts.WarningAnswered) {
 		for _, v := range a.Villages {
 			b.doors[v] = e.At
 		}
-	case a.Version < b.Asked, b.isVoid(e):
+	case b.isVoid(e):
+		for _, v := range a.Villages {
+			b.misled[v] = true
+		}
+	case a.Version < b.Asked:
 	case a.Answer == reached:
 		for _, v := range a.Villages {
 			b.byHand[v] = cmp.Or(b.byHand[v], now)

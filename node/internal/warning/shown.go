@@ -46,7 +46,7 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 	v.Terms.Villages = nil
 	if own := inAreaOf(who, entries); len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
-		v.Conflict = r.shownConflict(one)
+		v.Conflict = r.shownConflict(one, own)
 	}
 	if d, called := one.dutyOf(who.Person); called {
 		v.Mine = r.shownDuty(one, d)
@@ -55,7 +55,7 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 	return v, v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home })
 }
 
-func (r *Room) shownConflict(one roll) *api.WarningConflict {
+func (r *Room) shownConflict(one roll, own []entry) *api.WarningConflict {
 	c := one.conflict
 	if c == nil {
 		return nil
@@ -63,6 +63,15 @@ func (r *Room) shownConflict(one roll) *api.WarningConflict {
 	set := setOf(c.lost)
 	out := &api.WarningConflict{By: r.nameOf(c.lost.Actor), Terms: set.Terms, Ended: set.Ended, WonBy: r.nameOf(c.won.Actor), WonAt: c.won.At}
 	out.Terms.Villages = nil
+	won := setOf(one.event)
+	for _, id := range widened(*won, one.added).Terms.Villages[len(won.Terms.Villages):] {
+		out.Added = append(out.Added, one.plan.village(id).Name)
+	}
+	for _, e := range own {
+		if one.misled[e.id] && e.state != answered {
+			out.Heard = append(out.Heard, e.Name)
+		}
+	}
 	return out
 }
 

@@ -8234,6 +8234,10 @@ export interface WarningAnswerRequest {
 }
 export interface WarningConflict {
   /**
+   * the names of the villages that it added: they stay warned, unless the warning is over
+   */
+  added?: string[];
+  /**
    * the name of who made it
    */
   by: string;
@@ -8241,6 +8245,10 @@ export interface WarningConflict {
    * it was the end
    */
   ended?: boolean;
+  /**
+   * the names of this desk's villages that have answered only its words
+   */
+  heard?: string[];
   terms: WarningTerms;
   won_at: string;
   /**

@@ -1,8 +1,10 @@
 <script lang="ts">
   import type { WarningView } from '../../../lib/api/api';
   import Menu from '../../../parts/Menu.svelte';
-  import { adviceWords, minuteWords, warningTitle } from '../../../words/warning';
+  import { minuteWords } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
+  import { conflictWords } from './conflict';
+  import { overWords } from './tally';
   import Terms from './Terms.svelte';
 
   const { warning: w, ready, change, end }: { warning: WarningView; ready: boolean; change: () => void; end: () => void } = $props();
@@ -22,17 +24,11 @@
         <button type="button" onclick={end}>{say('roll.end')}</button>
       </Menu>
     {:else if w.state !== 'open'}
-      <strong class="badge">{say(`roll.state.${w.state}`, { time: minuteWords(w.state === 'ended' ? w.changed_at : w.terms.until * 1000) })}</strong>
+      <strong class="badge">{overWords(w)}</strong>
     {/if}
   </Terms>
   {#if w.provisional}<p class="notice">{say('roll.provisional')}</p>{/if}
-  {#if w.conflict}
-    {@const { by, terms, ended, won_by, won_at } = w.conflict}
-    <p class="notice" role="alert">
-      <strong>{say(w.state === 'open' ? 'roll.conflict.open' : 'roll.conflict.over', { by, winner: won_by, time: minuteWords(won_at) })}</strong><br />
-      {ended ? say('roll.conflict.end') : say('roll.conflict.change', { title: warningTitle(terms), time: minuteWords(terms.until * 1000), advice: adviceWords(terms) })}
-    </p>
-  {/if}
+  {#if w.conflict}<p class="notice" role="alert">{#each conflictWords(w, w.conflict) as line (line)}<span>{line}</span>{/each}</p>{/if}
 </section>
 
 <style>
@@ -40,5 +36,15 @@
     flex: none;
     padding: 6px 8px 10px 20px;
     border-bottom: 1px solid var(--line);
+  }
+  p {
+    max-height: 30vh;
+    overflow-y: auto;
+  }
+  span {
+    display: block;
+  }
+  span:first-child {
+    font-weight: 700;
   }
 </style>

@@ -3,18 +3,18 @@
   import DrillMark from '../../../parts/DrillMark.svelte';
   import { warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
-  import { tallyWords, unanswered } from './tally';
+  import { overWords, tallyWords, unanswered } from './tally';
 
   // One line for a warning, which leads to its roll.
   const { warning: w, show }: { warning: WarningView; show: (w: WarningView) => void } = $props();
 
-  const lacks = $derived(w.state === 'open' && unanswered(w) > 0);
+  const lacks = $derived(w.conflict !== undefined || (w.state === 'open' && unanswered(w) > 0));
 </script>
 
 <button type="button" class:lacks class:red={w.terms.level === 'red'} onclick={() => show(w)}>
   {#if w.terms.drill}<DrillMark />{/if}
   <strong>{warningTitle(w.terms)}</strong>
-  <span>{tallyWords(w)}</span>
+  <span>{w.conflict && w.state !== 'open' ? overWords(w) : tallyWords(w)}</span>
   {#if w.conflict}<strong class="badge">{say('roll.conflict')}</strong>{/if}
   <span aria-hidden="true">›</span>
 </button>
