@@ -37,7 +37,7 @@ type WarningConflict struct {
 	Ended bool                `json:"ended,omitempty" doc:"it was the end"`
 	WonBy string              `json:"won_by" doc:"the name of who made the version that stood"`
 	WonAt time.Time           `json:"won_at"`
-	Added []string            `json:"added,omitempty" doc:"the names of the villages that it added: they stay warned, unless the warning is over"`
+	Added []string            `json:"added,omitempty" doc:"the names of the villages that it added: they stay warned, unless the warning was ended"`
 	Heard []string            `json:"heard,omitempty" doc:"the names of this desk's villages that have answered only its words"`
 }
 

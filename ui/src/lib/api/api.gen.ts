@@ -8234,7 +8234,7 @@ export interface WarningAnswerRequest {
 }
 export interface WarningConflict {
   /**
-   * the names of the villages that it added: they stay warned, unless the warning is over
+   * the names of the villages that it added: they stay warned, unless the warning was ended
    */
   added?: string[];
   /**

@@ -12,4 +12,5 @@ test('a desk is told which villages a lost change concerns, and only what it can
   expect(steps({ may_change: true }, { ended: true })).toMatch(/^请更新.*各村重新答复/);
   expect(steps({}, { ended: true })).toMatch(/^请.*县/);
   expect(steps({ state: 'ended' }, { added: ['南洼村'] })).toMatch(/重新转发.*南洼村/);
+  expect(steps({ state: 'expired' }, { added: ['南洼村'] })).toMatch(/重新转发。$/);
 });

@@ -8,7 +8,7 @@ export function conflictWords(w: WarningView, { by, terms, ended, won_by, won_at
   const mend = w.may_change ? (ended ? 'ask_again' : 'update') : 'tell';
   const steps = w.state === 'open'
     ? [named('roll.conflict.heard', heard), named('roll.conflict.added', added), say(`roll.conflict.${mend}`)]
-    : [say('roll.conflict.over'), named('roll.conflict.never', added)];
+    : [say('roll.conflict.over'), w.state === 'ended' ? named('roll.conflict.never', added) : ''];
   return [
     say('roll.conflict.lost', { by, winner: won_by, time: minuteWords(won_at) }),
     ended ? say('roll.conflict.end') : say('roll.conflict.change', { title: warningTitle(terms), time: minuteWords(terms.until * 1000), advice: adviceWords(terms) }),
