@@ -67,15 +67,19 @@ func (m *Mesh) keep() {
 	uplinks, outcomes := map[alerts.StationID]*uplink{}, make(chan outcome)
 	tick := time.NewTicker(keepEvery)
 	defer tick.Stop()
+	turn := time.NewTimer(routerEvery)
+	defer turn.Stop()
 	for {
 		m.reconcile(uplinks, outcomes)
 		select {
 		case <-m.ctx.Done():
 			return
 		case <-m.wake:
+		case <-turn.C:
+			turn.Reset(m.beatInTurn())
 		case <-tick.C:
 			m.endOrphans()
-			m.cfg.Port.CloseDirect(directFor, func(s alerts.StationID) bool { return m.route(s, maxHops+1) != nil && m.prefersLinks(s) })
+			m.cfg.Port.CloseDirect(directFor, func(s alerts.StationID) bool { return m.Reaches(s) && m.prefersLinks(s) })
 		case o := <-outcomes:
 			o.of.note(o.link)
 		}
@@ -164,6 +168,7 @@ func (m *Mesh) dial(relay alerts.StationID, addr string, within time.Duration, u
 		log.Debug("relay does not answer", zap.Error(err))
 	case m.ctx.Err() == nil && !errors.Is(err, errNotWanted):
 		log.Info("link to a relay lost", zap.Error(err))
+		m.beatAll()
 		m.cfg.OnLost()
 	}
 }

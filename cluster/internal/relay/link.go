@@ -19,10 +19,6 @@ import (
 )
 
 const (
-	// heartbeat is after how long an idle link sends an empty message. It also makes a router that has forgotten the
-	// connection refuse it.
-	heartbeat = 3 * time.Second
-
 	// What a station that is no post or centre may ask of its relay. It keeps some 40 streams, and opens up to 128 more
 	// for an alarm.
 	boxStreams     = 512
@@ -64,6 +60,7 @@ type link struct {
 	control *stream
 	in      *bufio.Reader // of control
 	wake    chan struct{} // packets or untold are not empty
+	beat    chan struct{} // send a heartbeat now
 
 	// Guarded by Mesh.mu:
 	routes map[alerts.StationID]uint8    // how many links from the peer a station is
@@ -78,7 +75,7 @@ type link struct {
 func (m *Mesh) newLink(peer alerts.StationID, c net.Conn, dialled bool) (*link, error) {
 	kind, _ := m.cfg.Port.Keyring().Kind(peer)
 	l := &link{
-		peer: peer, relays: kind.Trusted(), dialled: dialled, wake: make(chan struct{}, 1),
+		peer: peer, relays: kind.Trusted(), dialled: dialled, wake: make(chan struct{}, 1), beat: make(chan struct{}, 1),
 		routes: map[alerts.StationID]uint8{}, untold: map[alerts.StationID]struct{}{}, streams: map[alerts.StationID]int{},
 	}
 	conf := yamux.DefaultConfig()
@@ -177,7 +174,7 @@ func (l *link) send(to alerts.StationID, hops uint8, packet []byte) {
 
 // write sends packets, routes and heartbeats until the link ends.
 func (m *Mesh) write(l *link) error {
-	idle := time.NewTimer(heartbeat)
+	idle := time.NewTimer(l.idleLimit())
 	defer idle.Stop()
 	for {
 		beat := false
@@ -185,10 +182,12 @@ func (m *Mesh) write(l *link) error {
 		case <-l.pipe.ctx.Done():
 			return nil
 		case <-l.wake:
+		case <-l.beat:
+			beat = true
 		case <-idle.C:
-			left := heartbeat - l.pipe.idleFor()
+			left := l.idleLimit() - l.pipe.idleFor()
 			if beat = left <= 0; beat {
-				left = heartbeat
+				left = l.idleLimit()
 			}
 			idle.Reset(left)
 		}
@@ -219,6 +218,8 @@ func (m *Mesh) read(l *link) error {
 			m.learn(l, in.Routes)
 		}
 		switch {
+		case in.Packet == nil && in.Routes == nil && !l.dialled:
+			signal(l.beat)
 		case in.Packet == nil:
 		case !l.relays && !allowed.AllowN(time.Now(), len(in.Packet)):
 		case in.To == m.self:

@@ -14,8 +14,7 @@ import (
 )
 
 const (
-	// deadAfter is after how much silence a link counts as dead: three heartbeats. A router that forgets a connection
-	// closes nothing.
+	// deadAfter is after how much silence a link counts as dead. A router that forgets a connection closes nothing.
 	deadAfter = 9 * time.Second
 	// maxBacklog bounds the bytes that wait for a link's connection; a peer that lets more pile up loses the link.
 	maxBacklog = 16 << 20

@@ -119,6 +119,9 @@ func (m *Mesh) takeUntold(l *link) (routes map[alerts.StationID]uint8) {
 	return routes
 }
 
+// Reaches reports whether a link leads to a station. That ends within deadAfter when the station dies, if its relays are honest.
+func (m *Mesh) Reaches(s alerts.StationID) bool { return m.route(s, maxHops+1) != nil }
+
 // route returns the link that leads to a station over at most so many links, this one included; nil: none does.
 func (m *Mesh) route(to alerts.StationID, hops uint8) *link {
 	m.mu.Lock()
