@@ -16,7 +16,8 @@ type stream struct {
 	ends      [2]*end
 	err       error       // why it was closed; nil while it is open
 	cutTimer  *time.Timer // runs while the link is cut
-	forgotten bool        // by a router on its way: cut for good
+	cutAt     time.Time
+	forgotten bool // by a router on its way: cut for good
 }
 
 // end is one end of a stream: a net.Conn.
@@ -33,6 +34,9 @@ type end struct {
 	read   deadline
 	write  deadline
 
+	keepAlive time.Duration // after how long without data it sends a keep-alive
+	heard     time.Time     // when it last got data, or a keep-alive was billed
+
 	writeBuffer  int  // limit of unacked; 0 is none
 	unacked      int  // bytes sent under that limit and not yet acknowledged
 	resetOnWrite bool // the host's router answers the next write with a reset
@@ -42,6 +46,7 @@ type end struct {
 // chunk is data in flight; an empty one is the end of the stream.
 type chunk struct {
 	b       []byte
+	sent    time.Time
 	arrived bool
 }
 
@@ -49,7 +54,7 @@ func (n *Network) connect(from *Host, fromPort int, to *Host, toPort int) (clien
 	s := &stream{n: n}
 	side := func(h *Host, port int) *end {
 		addr := &net.TCPAddr{IP: h.ip, Port: port}
-		return &end{s: s, host: h, addr: addr, public: addr, cond: sync.NewCond(&n.mu)}
+		return &end{s: s, host: h, addr: addr, public: addr, cond: sync.NewCond(&n.mu), keepAlive: StreamTimeout / 2, heard: time.Now()}
 	}
 	client, server = side(from, fromPort), side(to, toPort)
 	if from.translated(to) {
@@ -74,7 +79,7 @@ func (s *stream) linkChanged() {
 		s.cutTimer.Stop()
 		s.cutTimer = nil
 	case !whole && s.cutTimer == nil:
-		s.cutTimer = time.AfterFunc(StreamTimeout, s.timeOut)
+		s.cutAt, s.cutTimer = time.Now(), time.AfterFunc(StreamTimeout, s.timeOut)
 	}
 	a.cond.Broadcast()
 	b.cond.Broadcast()
@@ -87,8 +92,12 @@ func (e *end) reachesPeer() bool { return !e.s.forgotten && e.s.n.open(e.host, e
 func (s *stream) timeOut() {
 	s.n.mu.Lock()
 	defer s.n.mu.Unlock()
-	if s.cutTimer != nil { // nil: restored at this very moment
+	switch {
+	case s.cutTimer == nil: // restored at this very moment
+	case s.ends[0].noticesCut() || s.ends[1].noticesCut():
 		s.end(syscall.ETIMEDOUT)
+	default:
+		s.cutTimer.Reset(time.Second)
 	}
 }
 
@@ -244,6 +253,8 @@ func (e *end) send(b []byte) {
 	if n.lost(e.host, p.host) {
 		wait += resend
 	}
+	e.s.billKeepAlives()
+	e.heard, p.heard = time.Now(), time.Now()
 	count := segments(len(b))
 	bill(e.host, p.host, len(b)+count*tcpHeader, (count+1)/2*tcpHeader, e.reachesPeer())
 	if count == 1 || e.host.up.rate <= 0 && p.host.down.rate <= 0 {
@@ -256,7 +267,7 @@ func (e *end) send(b []byte) {
 }
 
 func (e *end) sendChunk(b []byte, latency time.Duration) {
-	n, p, c := e.s.n, e.peer, &chunk{b: b}
+	n, p, c := e.s.n, e.peer, &chunk{b: b, sent: time.Now()}
 	p.in = append(p.in, c)
 	p.size += len(b)
 	limited := e.writeBuffer > 0

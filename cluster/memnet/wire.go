@@ -62,11 +62,17 @@ func (n *Network) after(wait time.Duration, f func()) {
 
 // WireBytes returns what a host has sent and received, as a SIM card is billed: the payload, 52 bytes for each TCP
 // segment of at most 1,400, 52 for the acknowledgement of every two segments of a write, three segments to open a
-// stream and four to close it, and 28 bytes for each packet. Retransmissions and TCP keep-alives are not counted.
+// stream and four to close it, two for each keep-alive, and 28 bytes for each packet. Retransmissions are not counted.
 func (n *Network) WireBytes(name string) uint64 {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return n.host(name).billed
+	h := n.host(name)
+	for s := range n.streams {
+		if s.touches(h) {
+			s.billKeepAlives()
+		}
+	}
+	return h.billed
 }
 
 // bill charges the sender for size bytes and, if they arrive, both hosts for those and the reply. to is nil for an

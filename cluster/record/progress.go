@@ -16,10 +16,12 @@ import (
 type progressTracker struct {
 	*raft.NetworkTransport
 	timeout time.Duration // raft's own for one answer
+	metered func(raft.ServerID) bool
 
-	mu        sync.Mutex
-	byServer  map[raft.ServerID]progress
-	pipelines map[*pipeline]struct{}
+	mu         sync.Mutex
+	byServer   map[raft.ServerID]progress
+	heartbeats map[raft.ServerID]time.Time // when the last one was sent to a metered voter
+	pipelines  map[*pipeline]struct{}
 }
 
 // progress is what a follower's last answers said.
@@ -29,12 +31,16 @@ type progress struct {
 	advancedAt  time.Time // when lastLog last grew
 }
 
-func newProgressTracker(t *raft.NetworkTransport, timeout time.Duration) *progressTracker {
-	return &progressTracker{NetworkTransport: t, timeout: timeout, byServer: map[raft.ServerID]progress{}, pipelines: map[*pipeline]struct{}{}}
+func newProgressTracker(t *raft.NetworkTransport, timeout time.Duration, metered func(raft.ServerID) bool) *progressTracker {
+	return &progressTracker{
+		NetworkTransport: t, timeout: timeout, metered: metered,
+		byServer: map[raft.ServerID]progress{}, heartbeats: map[raft.ServerID]time.Time{}, pipelines: map[*pipeline]struct{}{},
+	}
 }
 
 // AppendEntries implements raft.Transport. Heartbeats come this way, too.
 func (c *progressTracker) AppendEntries(id raft.ServerID, to raft.ServerAddress, req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) error {
+	c.spaceHeartbeat(id, req)
 	err := c.NetworkTransport.AppendEntries(id, to, req, resp)
 	if err == nil && resp.Term <= req.Term {
 		c.update(id, resp.LastLog, time.Now())
@@ -48,6 +54,9 @@ func (c *progressTracker) AppendEntries(id raft.ServerID, to raft.ServerAddress,
 type pipeline struct {
 	raft.AppendPipeline
 	tracker *progressTracker
+	to      raft.ServerID
+	commit  uint64    // of the last request
+	usedAt  time.Time // when that was sent
 }
 
 // AppendEntriesPipeline implements raft.Transport.
@@ -56,7 +65,7 @@ func (c *progressTracker) AppendEntriesPipeline(id raft.ServerID, to raft.Server
 	if err != nil {
 		return nil, err
 	}
-	p := &pipeline{inner, c}
+	p := &pipeline{AppendPipeline: inner, tracker: c, to: id}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.pipelines[p] = struct{}{}
@@ -65,6 +74,10 @@ func (c *progressTracker) AppendEntriesPipeline(id raft.ServerID, to raft.Server
 
 // AppendEntries implements raft.AppendPipeline. This request and the one before may take one timeout each.
 func (p *pipeline) AppendEntries(req *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (raft.AppendFuture, error) {
+	if p.repeats(req) {
+		return nil, nil // raft takes answers from Consumer, and ignores the future
+	}
+	p.commit, p.usedAt = req.LeaderCommitIndex, time.Now()
 	stuck := time.AfterFunc(2*p.tracker.timeout, func() { p.Close() })
 	defer stuck.Stop()
 	return p.AppendPipeline.AppendEntries(req, resp)

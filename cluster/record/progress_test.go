@@ -54,7 +54,7 @@ func TestStuckPipelineIsClosed(t *testing.T) {
 				trans := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 					Stream: oneHost{own, n.Host("leader")}, MaxPool: poolSize, Timeout: LAN.timeout(),
 				})
-				c := newProgressTracker(trans, LAN.timeout())
+				c := newProgressTracker(trans, LAN.timeout(), func(raft.ServerID) bool { return false })
 				p, err := c.AppendEntriesPipeline("follower", raft.ServerAddress(mute.Addr().String()))
 				if err != nil {
 					t.Fatal(err)

@@ -92,7 +92,7 @@ func (r *replica) openRaft() (err error) {
 	r.transport = raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
 		Stream: r.streams, MaxPool: poolSize, Timeout: r.cfg.Links.timeout(), Logger: log, MsgpackUseNewTimeFormat: true,
 	})
-	r.progress = newProgressTracker(r.transport, r.cfg.Links.timeout())
+	r.progress = newProgressTracker(r.transport, r.cfg.Links.timeout(), r.isMetered)
 	if err := r.bootstrap(conf, r.snapshots); err != nil {
 		return err
 	}

@@ -2,13 +2,14 @@ package record
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"reflect"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"hivemesh/alerts"
@@ -16,7 +17,7 @@ import (
 )
 
 const (
-	heartbeatInterval = time.Second // a frame is sent at least this often
+	heartbeatInterval = time.Second // a frame is sent at least this often, unless the follower allows a rest
 	maxSendBytes      = 512 << 10   // of entries in a frame
 	// A follower behind a relay has a mobile line: a frame must arrive within Profile.timeout, and on mixed links every
 	// heartbeat is paid for.
@@ -101,12 +102,18 @@ func (c *Cell) serveFollower(peer alerts.StationID, conn net.Conn, r *bufio.Read
 	if reply(openReply{Result: resultOK}) != nil {
 		return
 	}
-	gone := make(chan struct{})
+	gone, rest := make(chan struct{}), new(atomic.Int64)
 	c.wg.Go(func() {
 		defer close(gone)
-		io.Copy(io.Discard, r) // a follower sends nothing more: this only detects the end
+		readRests(r, rest)
 	})
+	c.feed(peer, conn, ep, o, rest, gone)
+}
+
+// feed sends frames to a follower until it is gone, or this station can no longer be its source.
+func (c *Cell) feed(peer alerts.StationID, conn net.Conn, ep epoch, o openRequest, rest *atomic.Int64, gone <-chan struct{}) {
 	every, most := c.pace(peer)
+	var sentAt time.Time
 	tick := time.NewTicker(every)
 	defer tick.Stop()
 	at, chain, err := c.lastCommonHead(o)
@@ -117,9 +124,14 @@ func (c *Cell) serveFollower(peer alerts.StationID, conn net.Conn, r *bufio.Read
 		if f, err = c.nextFrame(at, chain, most); err != nil {
 			return
 		}
-		conn.SetWriteDeadline(time.Now().Add(sendTimeout))
-		if wire.WriteFrame(conn, f.changedSince(last)) != nil || f.Diverged {
-			return
+		news := f.changedSince(last)
+		rests := time.Since(sentAt)+every/2 < time.Duration(rest.Load())
+		if !rests || news != (frame{Index: last.Index}) {
+			sentAt = time.Now()
+			conn.SetWriteDeadline(sentAt.Add(sendTimeout))
+			if wire.WriteFrame(conn, news) != nil || f.Diverged {
+				return
+			}
 		}
 		last = f
 		if f.Append != nil {
@@ -237,7 +249,8 @@ var (
 	errFollowLoop     = errors.New("the source follows this station, directly or through others")
 )
 
-// follow receives entries from a station until there is a reason to stop. check is called after each valid frame.
+// follow receives entries from a station until there is a reason to stop. check is called after each valid frame, and
+// again while the source rests.
 func (c *Cell) follow(from alerts.StationID, check func(frame) error) error {
 	ep := c.fold.Epoch()
 	o, err := c.followRequest(ep)
@@ -252,28 +265,35 @@ func (c *Cell) follow(from alerts.StationID, check func(frame) error) error {
 	}
 	defer s.conn.Close()
 	defer context.AfterFunc(c.ctx, func() { s.conn.Close() })()
-	var last leaderStatus
 	links := c.cfg.Links
 	if len(c.relaysOf(c.cfg.Self)) > 0 {
 		links = Mixed // whatever the config says
 	}
+	quiet := silence{cell: c, stream: s, timeout: links.timeout()}
+	quiet.heard()
+	last := frame{Status: &leaderStatus{}}
 	for {
-		s.conn.SetReadDeadline(time.Now().Add(links.timeout()))
-		var f frame
-		if err := wire.ReadFrame(s.r, &f); err != nil {
+		arrives, err := quiet.await(last)
+		if arrives {
+			last, err = c.receive(ep, from, s.r, last.Status)
+			quiet.heard()
+		}
+		if err != nil {
 			return err
 		}
-		if f.Status != nil {
-			last = *f.Status
-		}
-		f.Status = &last
-		if err := c.applyFrame(ep, from, f); err != nil {
-			return err
-		}
-		if err := check(f); err != nil {
+		if err := check(last); err != nil {
 			return err
 		}
 	}
+}
+
+// receive reads and applies a frame. status is the one in force, which the frame may omit.
+func (c *Cell) receive(ep epoch, from alerts.StationID, r *bufio.Reader, status *leaderStatus) (f frame, err error) {
+	if err := wire.ReadFrame(r, &f); err != nil {
+		return f, err
+	}
+	f.Status = cmp.Or(f.Status, status)
+	return f, c.applyFrame(ep, from, f)
 }
 
 // followRequest asks a source to continue from this station's head. A copy that may have to drop entries also lists

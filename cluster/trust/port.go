@@ -72,6 +72,7 @@ type Port struct {
 	ctx        context.Context // ends handshakes and dials at Close
 	cancel     context.CancelFunc
 	router     atomic.Pointer[Router]
+	metered    atomic.Pointer[func(alerts.StationID) bool]
 
 	mu        sync.Mutex
 	closed    bool
@@ -307,6 +308,9 @@ func (p *Port) serve(t *trackedConn, handshakes <-chan struct{}) {
 		p.log.Debug("connection refused at the mesh port", zap.Stringer("from", t.RemoteAddr()), zap.String("proto", proto), zap.Error(err))
 		t.Close()
 		return
+	}
+	if proto == ProtoMesh {
+		p.Doubt(peer) // it has restarted, or lost its stream
 	}
 	h(peer, c)
 }

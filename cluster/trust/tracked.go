@@ -19,6 +19,8 @@ type trackedConn struct {
 	peer        alerts.StationID
 	proto       string
 	directSince time.Time // when the router chose to dial the peer's address for it; zero: it did not
+	rare        bool      // it has rareKeepAlive
+	doubted     time.Time // see Doubt
 }
 
 func (p *Port) track(raw net.Conn) (*trackedConn, error) {

@@ -90,6 +90,7 @@ func (p *Port) sampleTraffic() {
 		select {
 		case now := <-tick.C:
 			p.meter.sample(now)
+			p.spareKeepAlives()
 		case <-p.ctx.Done():
 			return
 		}
