@@ -110,7 +110,7 @@ func (c *Peer) openLinks() {
 	})
 	c.onClose(c.links.Close)
 	c.pendingSync = pending.OpenSync(pending.SyncConfig{
-		Port: c.port, Keyring: c.cfg.Keyring, Set: c.set, Peers: c.peers, Connected: c.connectedPeers, Relays: c.syncPartners, Recorded: c.isRecorded, OnEvent: c.links.Relay,
+		Port: c.port, Keyring: c.cfg.Keyring, Set: c.set, Peers: c.peers, Connected: c.connectedPeers, Relays: c.syncPartners, Quiet: c.isQuiet, Recorded: c.isRecorded, OnEvent: c.links.Relay,
 		Heads: c.heads, AlarmDigests: c.alarmDigests, AlarmSource: c, UnknownAlarms: c.unknownAlarms, MissingCerts: c.missingCerts, OnPeerAhead: c.onPeerAhead, OnNewerEpoch: c.onNewerEpoch,
 		OnKept: c.onKept, OnEqual: c.onEqualSets, OnExpelled: c.syncRevocationsSoon, AwaitReady: c.awaitRevocations, Log: c.log.Named("sync"),
 	})
@@ -182,7 +182,8 @@ func (c *Peer) openGossip() error {
 	hints.Mesh, hints.Reach, hints.Admits = found.Addr, found.Reach, c.cfg.Join != nil
 	hints.Trust = c.revocations.Digest() // from the first announcement on: every station that sees another digest dials this one
 	g, err := gossip.Open(gossip.Config{
-		Port: c.port, Self: c.cfg.Identity.Station, Hints: hints, Relay: c.network.relays.Send, GossipKeys: c.cfg.GossipKeys, SyncRevocations: c.syncRevocations, Revoked: c.IsRevoked,
+		Port: c.port, Self: c.cfg.Identity.Station, Hints: hints, Relay: c.network.relays.Send, Linked: c.network.relays.Reaches,
+		GossipKeys: c.cfg.GossipKeys, SyncRevocations: c.syncRevocations, Revoked: c.IsRevoked,
 		PeersFile: filepath.Join(c.cfg.Dir, PeersFile), Seeds: c.cfg.Seeds, WAN: c.cfg.Mixed, Log: c.log.Named("gossip"),
 	})
 	if err != nil {
@@ -190,10 +191,12 @@ func (c *Peer) openGossip() error {
 	}
 	c.onClose(g.Close)
 	c.gossip.Store(g)
+	c.port.SetMetered(c.isMetered)
 	c.publishTrustState()
 	c.startNetwork()
 	g.OnChange(func(m gossip.Member) {
 		c.nearby.change()
+		c.port.Doubt(m.Station) // it may have restarted or moved
 		c.network.reach.Wake()
 		c.syncIfDifferent(m)
 		c.noteForTime(m)

@@ -128,9 +128,10 @@ type Peer struct {
 	remoteAlarmsMu sync.Mutex
 	remoteAlarms   remoteAlarms
 
-	missing missing
-	pairing Pairing                 // nil: no box is paired here
-	topics  map[string]TopicHandler // not changed after StartFollowing
+	alarmSums alarmSums
+	missing   missing
+	pairing   Pairing                 // nil: no box is paired here
+	topics    map[string]TopicHandler // not changed after StartFollowing
 
 	ctx    context.Context // ends at Close
 	cancel context.CancelFunc
@@ -146,6 +147,8 @@ func New(cfg Config) *Peer {
 	c.remoteAlarms.confirmed, c.remoteAlarms.ended = map[alerts.Hash]pending.Confirmation{}, map[remoteIncident]time.Time{}
 	c.missing.alarms, c.missing.certs = map[alerts.IncidentID]time.Time{}, map[alerts.StationID]bool{}
 	c.replication.at, c.replication.far = map[alerts.CellID]time.Time{}, map[alerts.Hash]bool{}
+	c.alarmSums.told, c.alarmSums.heard = sumOf(nil), map[alerts.StationID][]byte{}
+	c.HandleTopic(alarmSumTopic, c.hearAlarmSum)
 	c.revocationSyncs.last = map[alerts.StationID]time.Time{}
 	c.stay.setting, c.stay.since, c.stay.inCompany = cfg.Hints.Voter, c.startedAt, c.startedAt
 	c.startupWait.over = make(chan struct{})

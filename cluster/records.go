@@ -248,6 +248,7 @@ func (c *Peer) reconcileLoop(stop, done chan struct{}) {
 		}
 		c.announceCandidacy(time.Now())
 		c.keepTime()
+		c.exchangeAlarmSums()
 		if now := time.Now(); now.Sub(tidied) >= cleanUpEvery {
 			tidied = now
 			c.cleanUp(now)

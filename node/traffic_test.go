@@ -1,46 +1,85 @@
 package node
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 	"time"
 )
 
-// An idle station on a metered link uses less than 1 KB a second.
-func TestAnIdleFollowerCostsLittle(t *testing.T) {
-	inCounty(t, LinksMixed, func(m *mesh) {
-		m.raise(zhangyong, map[string]any{"category": "abduction", "place": map[string]any{"grid": "zhangyong"}})
-		m.eventually(20*time.Second, "recorded everywhere", m.agreed)
-		time.Sleep(5 * time.Minute)
-		follower := ""
-		for _, name := range allStations {
-			if m.nodes[name].Mesh().Cells[0].Role == "follower" {
-				follower = name
-			}
-		}
-		if follower == "" {
-			t.Fatal("nobody follows")
-		}
-		sum := 0.0
-		for _, f := range m.nodes[follower].Mesh().Traffic {
-			t.Logf("%s: %-16s %6.1f bytes/s (in %d, out %d)", follower, f.Protocol, f.Rate, f.In, f.Out)
-			sum += f.Rate
-		}
-		if sum <= 0 || sum > 1000 {
-			t.Errorf("%s takes %.0f bytes/s while nothing happens, want under 1000", follower, sum)
-		}
-	})
+const (
+	// quietAfter is how long after the last event stations have become as quiet as they get.
+	quietAfter = 10 * time.Minute
+	billedFor  = 20 * time.Minute
+)
+
+// billedGB returns what each station would send and receive in 30 such days, as a SIM card is billed: with every header.
+func (m *mesh) billedGB() map[string]float64 {
+	time.Sleep(quietAfter)
+	gb := map[string]float64{}
+	for s := range m.nodes {
+		gb[s] = -float64(m.net.WireBytes(s))
+	}
+	time.Sleep(billedFor)
+	for s := range m.nodes {
+		gb[s] = (gb[s] + float64(m.net.WireBytes(s))) * float64(30*24*time.Hour/billedFor) / 1e9
+	}
+	return gb
 }
 
-// A SIM card is billed for every header, too.
-func TestAnIdleBoxBehindNATFitsASmallPlan(t *testing.T) {
-	const measured, month = 3 * time.Minute, 30 * 24 * time.Hour
-	inNATCounty(t, LinksMixed, nil, func(m *mesh) {
-		time.Sleep(4 * time.Minute) // the checks of its address have become rare
-		before := m.net.WireBytes(zhangyong)
-		time.Sleep(measured)
-		gb := float64(m.net.WireBytes(zhangyong)-before) * float64(month/measured) / 1e9
-		if m.t.Logf("%.1f GB a month", gb); gb <= 0 || gb > 3 {
-			m.t.Error("want at most 3")
+func TestAnIdleCountyFitsSmallPlans(t *testing.T) {
+	check := func(box, voter, leader float64) func(*mesh) {
+		return func(m *mesh) {
+			m.raise(zhangyong, scene("abduction", "zhangyong", "first"))
+			m.eventually(20*time.Second, "recorded everywhere", m.agreed)
+			most := map[string]float64{"follower": box, "voter": voter, "leader": leader}
+			for s, gb := range m.billedGB() {
+				role := m.nodes[s].Mesh().Cells[0].Role
+				if m.t.Logf("%s, a %s: %.2f GB a month", s, role, gb); gb <= 0 || gb > most[role] {
+					m.t.Errorf("want at most %.1f; its traffic is %+v", most[role], m.nodes[s].Mesh().Traffic)
+				}
+			}
 		}
-	})
+	}
+	t.Run("routed", func(t *testing.T) { inCounty(t, LinksMixed, check(0.5, 5, 9)) })
+	t.Run("behind relays", func(t *testing.T) { inNATCounty(t, LinksMixed, nil, check(0.5, 6, 11)) })
+}
+
+// The roll call leaves a box alone while its relays hear it, and memberlist probes once a minute.
+func TestAQuietBoxThatDiesShowsAsDownWithinAMinute(t *testing.T) {
+	dies := func(m *mesh) {
+		for _, box := range []string{zhangyong, works} {
+			time.Sleep(quietAfter / 2)
+			m.net.PowerOff(box)
+			m.stop(box)
+			m.eventually(time.Minute, box+" shows as down everywhere", func() bool {
+				return !slices.ContainsFunc(allStations, func(at string) bool { return m.nodes[at] != nil && m.member(at, box).Alive })
+			})
+			m.net.PowerOn(box)
+			m.start(box)
+		}
+	}
+	t.Run("routed", func(t *testing.T) { inCounty(t, LinksMixed, dies) })
+	t.Run("behind relays", func(t *testing.T) { inNATCounty(t, LinksMixed, nil, dies) })
+}
+
+// The box follows another cell and has a leader, so nothing but the others' sums tells it that it has missed something.
+func TestAQuietBoxHearsAnAlarmThatOnlyOthersGot(t *testing.T) {
+	mixed := func(m *mesh) {
+		for _, s := range bigCounty {
+			m.configure(s, func(c *Config) { c.Links = LinksMixed })
+		}
+	}
+	inThreeCells(t, func(m *mesh) {
+		for k := range 3 {
+			time.Sleep(quietAfter / 2)
+			m.net.Cut("w1", "n1")
+			id, _, _ := m.raise("w1", scene("fire", "w1", fmt.Sprint("fire-", k)))
+			m.eventually(3*time.Second, "the box has the alarm", func() bool {
+				_, known := m.nodes["n1"].Incident(incidentID(id))
+				return known
+			})
+			m.net.Heal()
+		}
+	}, mixed)
 }

@@ -40,7 +40,7 @@ type Config struct {
 	GossipKeys *trust.GossipKeys
 	PeersFile  string   // empty: peers are not stored
 	Seeds      []string // mesh addresses (host:port) to join first
-	WAN        bool     // longer timeouts, for mixed links
+	WAN        bool     // longer timeouts and less traffic, for mixed links
 	// SyncRevocations is called with a missing station's trust.NamedAddr, or a seed, before gossip joins it. It exchanges revocations and
 	// gossip keys, without which the two may not be able to decrypt each other's gossip. The roll call takes its success for an answer.
 	// May be nil.
@@ -48,7 +48,9 @@ type Config struct {
 	Revoked         func(alerts.StationID) bool // reports whether a station was revoked; may be nil
 	// Relay sends a packet through relays; false: none reaches the station, and UDP is used. May be nil.
 	Relay func(to alerts.StationID, packet []byte) bool
-	Log   *zap.Logger
+	// Linked reports whether a relay says that it hears a station. The roll call then asks that one rarely. May be nil.
+	Linked func(alerts.StationID) bool
+	Log    *zap.Logger
 }
 
 // Gossip is this station's membership in the county's gossip pool.
@@ -59,6 +61,7 @@ type Gossip struct {
 	log             *zap.Logger
 	list            *memberlist.Memberlist
 	members         *members
+	digests         *digests
 	transport       *transport
 	keyRotation     *keyRotation
 	keysChanged     chan struct{} // the gossip key may have changed
@@ -87,11 +90,13 @@ func Open(c Config) (*Gossip, error) {
 		return nil, err
 	}
 	members := newMembers(c.Self, c.Revoked)
+	members.roll.Linked = c.Linked
 	t := newTransport(c, members.find)
 	g := &Gossip{
 		self: c.Self, seeds: slices.Clone(c.Seeds), peersFile: c.PeersFile, log: c.Log, transport: t,
 		members: members, wantedHints: c.Hints, hints: c.Hints, hintsChanged: make(chan struct{}, 1), keysChanged: make(chan struct{}, 1), syncRevocations: c.SyncRevocations, joined: map[string]bool{},
 	}
+	g.digests = &digests{members: members, differing: make(chan alerts.StationID, 1)}
 	g.hints.KeyGen, _, _ = c.GossipKeys.Latest()
 	if err := g.create(c, t); err != nil {
 		return nil, errors.Join(err, t.Shutdown())
@@ -123,7 +128,9 @@ func (g *Gossip) create(c Config, t *transport) error {
 	conf := memberlist.DefaultLANConfig()
 	if c.WAN {
 		conf = memberlist.DefaultWANConfig()
+		g.spareTraffic(conf)
 	}
+	conf.Ping = g.digests
 	conf.EnableCompression = c.WAN // allocates tables of 70 KB for each packet, to save bandwidth that a LAN has
 	conf.Name, conf.Transport, conf.Keyring, conf.Logger = string(c.Self), t, g.keyRotation.keyring, logger(c.Log)
 	conf.BindPort, conf.AdvertisePort = stablePort, stablePort
@@ -243,8 +250,8 @@ func (g *Gossip) Leave(timeout time.Duration) error {
 	return g.list.Leave(timeout)
 }
 
-// Close stops gossip and saves the known peers. The port stays open. Some of memberlist's timers run for a few more
-// seconds.
+// Close stops gossip and saves the known peers. The port stays open. Some of memberlist's timers run for up to two more
+// minutes.
 func (g *Gossip) Close() error {
 	var err error
 	g.once.Do(func() {

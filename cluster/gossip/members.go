@@ -23,6 +23,7 @@ type Member struct {
 	Since time.Time // of the last change of Alive; zero: never met since this station started
 
 	listed bool // memberlist believes it alive
+	digest [digestLength]byte
 }
 
 // members holds every station ever seen. memberlist calls its methods under its own lock, so they only note changes;
@@ -89,7 +90,7 @@ func (m *members) update(n *memberlist.Node, listed bool) {
 		return // memberlist may still report a revoked station
 	}
 	old, known := m.all[id]
-	now := Member{Station: id, Hints: hints, Since: old.Since, listed: listed}
+	now := Member{Station: id, Hints: hints, Since: old.Since, listed: listed, digest: digestOf(n)}
 	now.Alive = m.isUpLocked(now)
 	if !known || old.Alive != now.Alive || old.Since.IsZero() {
 		now.Since = time.Now()

@@ -28,7 +28,7 @@ const (
 	secondJoinAfter = 2 * time.Second
 	// recentChange is how long after a change of members a station keeps exchanging member lists. Two stations that
 	// joined while they could not reach each other may not learn of one another otherwise: gossip repeats news only a
-	// few times, and memberlist exchanges full lists once a minute on mixed links.
+	// few times, and digests are compared once a minute on mixed links.
 	recentChange = time.Minute
 	// smallPool is up to how many members that is done: their lists take a few KB. In bigger pools more stations repeat
 	// the news.
@@ -63,7 +63,7 @@ func (g *Gossip) pause() time.Duration {
 
 func (g *Gossip) isAlone() bool {
 	for _, m := range g.members.list() {
-		if m.listed && m.Station != g.self {
+		if m.listed && m.Alive && m.Station != g.self {
 			return false
 		}
 	}
@@ -166,8 +166,8 @@ func (g *Gossip) resolveSeed(addr string) ([]string, error) {
 	return ips, err
 }
 
-// missingPeers returns whom to try: known peers that memberlist does not list (as "station/ip:port") and seeds that
-// have never answered, or all seeds if it lists no other station.
+// missingPeers returns whom to try: known peers that are down or that memberlist does not list (as "station/ip:port") and
+// seeds that have never answered, or all seeds if no other station is left.
 func (g *Gossip) missingPeers() (addrs []string) {
 	g.mu.Lock()
 	joined := maps.Clone(g.joined)
@@ -177,7 +177,7 @@ func (g *Gossip) missingPeers() (addrs []string) {
 		switch {
 		case m.Station == g.self:
 			alive[m.Mesh] = true
-		case m.listed:
+		case m.listed && m.Alive:
 			alone = false
 			alive[m.Mesh] = true
 		case m.Mesh != "":
@@ -212,8 +212,14 @@ func (g *Gossip) UnansweredSeeds() (seeds []string) {
 	return seeds
 }
 
-// peersToCompare returns live peers to exchange member lists with, after a recent change of members.
+// peersToCompare returns live peers to exchange member lists with: one whose digest differs, or all after a recent change of members.
 func (g *Gossip) peersToCompare() (addrs []string) {
+	select {
+	case id := <-g.digests.differing:
+		m, _ := g.Member(id)
+		return []string{trust.NamedAddr(id, m.Mesh)}
+	default:
+	}
 	all := g.members.list()
 	if len(all) > smallPool {
 		return nil

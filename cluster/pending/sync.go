@@ -21,6 +21,10 @@ const (
 	syncEvery = 2 * time.Second
 	// relayedEvery: a station that has relays compares only every so many-th time.
 	relayedEvery = 4
+	// quietEvery: a quiet station compares ever more rarely, down to every so many-th time, and with quietPartners peers in turn.
+	// Each has its turn within idleTimeout.
+	quietEvery    = 60
+	quietPartners = 2
 	// exchangeTimeout bounds one exchange: a full batch over a slow link.
 	exchangeTimeout = 30 * time.Second
 	// idleTimeout is how long a connection is kept for the next exchange. With maxIdle peers each has its turn once a
@@ -53,6 +57,7 @@ type SyncConfig struct {
 	Peers         func() []Peer              // all other stations
 	Connected     func() []Peer              // the peers that most comparisons are with; nil: all equally
 	Relays        func() []Peer              // replaces Connected, and slows the comparisons, unless it returns none; may be nil
+	Quiet         func() bool                // reports that comparisons are paid for, and unlikely to find anything; nil: never
 	Heads         func() []Head              // of the cells that this station follows
 	AlarmDigests  func() []AlarmDigest       // of every cell with an alarm that is known to be open here; nil: none
 	AlarmSource   AlarmSource                // nil where AlarmDigests is
@@ -120,21 +125,13 @@ func (s *Sync) Stats() Stats { return s.intake.stats() }
 func (s *Sync) run() {
 	tick := time.NewTicker(syncEvery)
 	defer tick.Stop()
-	for ticks, round := 0, 1; ; {
+	for p := (pace{round: 1}); ; {
 		select {
 		case <-s.ctx.Done():
 			return
 		case <-tick.C:
-			usual, relayed := s.usualPeers()
-			if ticks++; relayed && ticks%relayedEvery != 0 {
-				continue
-			}
-			peers := s.cfg.Peers()
-			if round++; len(usual) > 0 && round%strangerEvery != 0 {
-				peers = usual
-			}
-			if len(peers) > 0 {
-				s.begin(peers[rand.IntN(len(peers))])
+			for _, peer := range s.due(&p) {
+				s.begin(peer)
 			}
 		case peer := <-s.poke:
 			for _, p := range s.cfg.Peers() {
@@ -144,6 +141,43 @@ func (s *Sync) run() {
 			}
 		}
 	}
+}
+
+// pace is the state of the regular comparisons, in ticks of syncEvery.
+type pace struct {
+	waited, pause int
+	round         int
+}
+
+// due returns whom to compare with at this tick.
+func (s *Sync) due(p *pace) (out []Peer) {
+	usual, relayed := s.usualPeers()
+	quiet, every := s.cfg.Quiet != nil && s.cfg.Quiet(), 1
+	if relayed {
+		every = relayedEvery
+	}
+	if !quiet {
+		p.pause = every
+	}
+	p.waited++
+	peers := s.cfg.Peers()
+	if p.waited < p.pause || len(peers) == 0 {
+		return nil
+	}
+	p.waited, p.pause, p.round = 0, min(2*max(p.pause, every), quietEvery), p.round+1
+	if quiet {
+		if !relayed {
+			usual = peers[:min(len(peers), quietPartners)]
+		}
+		out = append(out, usual[p.round%len(usual)])
+	}
+	switch {
+	case p.round%strangerEvery == 0 || len(usual) == 0:
+		out = append(out, peers[rand.IntN(len(peers))])
+	case !quiet:
+		out = append(out, usual[rand.IntN(len(usual))])
+	}
+	return out
 }
 
 // usualPeers returns the peers that most comparisons are with; nil: all equally.

@@ -44,7 +44,7 @@ const (
 	hearMost = 2 * time.Minute
 	idleFor  = time.Minute
 	// gossipQuiet is longer than memberlist's timers run after it was closed.
-	gossipQuiet = 30 * time.Second
+	gossipQuiet = 3 * time.Minute
 	scaleAlarms = 20
 	nearMetres  = 3000.0 // second ring of an abduction
 )
@@ -178,7 +178,7 @@ func (l *large) open(i int, dir string, founders []alerts.StationID, rules *aler
 	saw := func(e alerts.Event, _ pending.Change) { l.hears(e.ID, i) }
 	l.on[i] = cluster.New(cluster.Config{
 		Identity: id, Keyring: ring, Network: host, Listen: host.Addr(9080), Dir: dir, GossipKeys: keys, Seeds: seeds,
-		Hints: gossip.Hints{Name: string(id.Station), Cell: "yongqing", Kind: id.Kind, Mesh: host.Addr(9080), Point: &l.at[i], Wired: i < 3, Battery: i < 3},
+		Hints: gossip.Hints{Name: string(id.Station), Cell: "yongqing", Kind: id.Kind, Mesh: host.Addr(9080), Point: &l.at[i], Battery: i < 3, Format: alerts.FormatCurrent},
 		Home:  cluster.Cell{ID: "yongqing", Founders: founders}, Mixed: true, Rules: func() *alerts.Rules { return rules },
 		ActorContext: func(e alerts.Event) alerts.ActorContext {
 			kind, _ := ring.Kind(e.Station)

@@ -44,7 +44,7 @@ func (c *Checker) checkIfDue() {
 		return
 	}
 	c.mu.Lock()
-	c.checked, c.due = time.Now(), time.Now().Add(recheck.Longest)
+	c.checked, c.due = time.Now(), time.Now().Add(recheckBox.Longest)
 	c.mu.Unlock()
 	wait := c.check(asked)
 	c.mu.Lock()
@@ -83,7 +83,7 @@ func (c *Checker) check(asked []gossip.Member) time.Duration {
 	c.set(addr, reach)
 	switch {
 	case reach == before.Reach && addr == before.Addr && reach == gossip.ReachRelayed:
-		c.pause = recheck.Next(c.pause)
+		c.pause = c.longerPause()
 	case reach == gossip.ReachRelayed:
 		c.cfg.Log.Info("this station cannot be dialled; it is reached through relays", zap.Strings("tried", tried))
 		c.pause = recheck.First
@@ -95,6 +95,14 @@ func (c *Checker) check(asked []gossip.Member) time.Duration {
 		return recheck.Longest
 	}
 	return c.pause
+}
+
+// longerPause returns the pause after a check that has confirmed that this station is relayed.
+func (c *Checker) longerPause() time.Duration {
+	if c.post || c.pause <= recheck.First {
+		return recheck.Next(c.pause)
+	}
+	return recheckBox.Next(c.pause)
 }
 
 // staysDirectFor returns for how long a failed check says more about the load than about the router: in the rush after a

@@ -30,6 +30,8 @@ const (
 var (
 	// recheck is the time between checks, which starts anew after each change of the verdict. A check costs some 20 KB.
 	recheck = retry.Backoff{First: 30 * time.Second, Longest: 30 * time.Minute}
+	// recheckBox takes over at a box that three checks in a row have not reached. Its relays serve it well.
+	recheckBox = retry.Backoff{First: recheck.Longest, Longest: 4 * time.Hour}
 	// askAgain is the pause after a check that nobody answered.
 	askAgain = retry.Backoff{First: lookEvery, Longest: time.Minute}
 )

@@ -20,9 +20,10 @@ import (
 // Times in seconds. At worst a death shows everywhere after askEvery + announceAfter + patience, which is 50 s. That
 // leaves time for two lost announcements within a minute.
 const (
-	askEvery       = 10 // the successor; this is all that an idle county sends
-	retryEvery     = 2  // a station that has not answered
-	dialAfter      = 4  // a network may pass no packets at all
+	askEvery       = 10  // the successor; this is all that an idle county sends
+	askLinkedEvery = 120 // the same while a relay hears it; that ends less than askEvery after its death
+	retryEvery     = 2   // a station that has not answered
+	dialAfter      = 4   // a network may pass no packets at all
 	redialEvery    = 12
 	widenAfter     = 6  // the dial has had its chance
 	announceAfter  = 14 // longer than a relay takes to be replaced
@@ -70,6 +71,9 @@ type station struct {
 
 // Roll is one station's roll call. It is not safe for concurrent use.
 type Roll struct {
+	// Linked, if set, reports whether a relay says that it hears a station. It only puts the next question off.
+	Linked func(alerts.StationID) bool
+
 	self    alerts.StationID
 	changed func(id alerts.StationID, up bool)
 	ring    []*station // in the order of ids, beginning after self
@@ -231,7 +235,7 @@ func (r *Roll) gap(seconds int) (gap, rest []*station) {
 // watchSuccessors asks the first station after the gap, and more of them while the gap grows.
 func (r *Roll) watchSuccessors() {
 	gap, rest := r.gap(retryEvery)
-	if len(rest) == 0 || r.now-rest[0].heard < askEvery {
+	if len(rest) == 0 || !r.isDue(rest[0]) {
 		return
 	}
 	growing, widen := 0, false
@@ -248,10 +252,22 @@ func (r *Roll) watchSuccessors() {
 	for _, s := range rest {
 		if !s.down && n > 0 {
 			n--
-			if r.now-s.heard >= askEvery {
+			if r.isDue(s) {
 				s.doubt(r.now, dialAfter)
 			}
 		}
+	}
+}
+
+// isDue reports whether a successor has not been heard for so long that it is asked.
+func (r *Roll) isDue(s *station) bool {
+	switch silent := r.now - s.heard; {
+	case silent < askEvery:
+		return false
+	case r.Linked == nil || s.doubted != 0 || s.heard == 0:
+		return true
+	default:
+		return silent >= askLinkedEvery || !r.Linked(s.id)
 	}
 }
 
