@@ -210,6 +210,10 @@ nat: chaos-program ## a real county behind NAT routers (root), from its first ad
 county: chaos-program ## three posts and many boxes as real processes (root): an import, a dead relay, a power cut: make county VILLAGES=100
 	$(IN_MEMORY) bin/chaos county $(if $(VILLAGES),--boxes $(VILLAGES))
 
+.PHONY: traffic
+traffic: chaos-program ## what idle boxes and voters send and receive, by purpose (root); seven minutes: make traffic TRAFFIC="--routed --boxes 40"
+	$(IN_MEMORY) bin/chaos traffic $(TRAFFIC)
+
 # The machines run the Debian that this one runs, from the mirror that apt uses here. Delete debian.tar to fetch it anew.
 BOXES = bin/boxes
 boxes examples: CHAOS_TOOLS += systemd-nspawn:systemd-container mmdebstrap:mmdebstrap

@@ -55,7 +55,7 @@ func (cmd bigCmd) Validate() error {
 // Run tells the story of a big county.
 func (cmd bigCmd) Run(ctx context.Context) error {
 	figure("%d posts, %d boxes and %d people on %d cores", bigPosts, cmd.Boxes, cmd.People, runtime.NumCPU())
-	c, err := newBigCounty(cmd.Boxes, cmd.People)
+	c, err := newBigCounty(cmd.Boxes, cmd.People, mostBehindNAT)
 	if err != nil {
 		return fmt.Errorf("wiring: %w", err)
 	}
@@ -88,17 +88,25 @@ func bigStations(boxes int) (entries []node.StationEntry) {
 	return entries
 }
 
-func newBigCounty(boxes, people int) (*bigCounty, error) {
+// behindRelays puts a station behind a router. Only the routers of the first two posts forward ports.
+func behindRelays(s *station) error {
+	if s.k < bigPosts-1 {
+		return forwardPosts(s)
+	}
+	return s.moveBehindNAT(lanHost)
+}
+
+// mostBehindNAT is behindRelays, except that one box in ten has a public address.
+func mostBehindNAT(s *station) error {
+	if s.k%10 == 5 {
+		return nil
+	}
+	return behindRelays(s)
+}
+
+func newBigCounty(boxes, people int, route func(*station) error) (*bigCounty, error) {
 	entries := bigStations(boxes)
-	n, err := newRoutedCounty(entries, func(s *station) error {
-		switch {
-		case s.k < bigPosts-1:
-			return forwardPosts(s)
-		case s.k%10 == 5:
-			return nil // has a public address
-		}
-		return s.moveBehindNAT(lanHost)
-	})
+	n, err := newRoutedCounty(entries, route)
 	if err != nil {
 		return nil, err
 	}

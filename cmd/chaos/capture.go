@@ -18,9 +18,12 @@ const (
 )
 
 // listen reads every frame on every port of the bridge.
-func (b *bridge) listen(heard func([]byte)) (stop func(), err error) {
+func (b *bridge) listen(heard func([]byte)) (stop func(), err error) { return b.sw.listen(heard) }
+
+// listen reads every frame on every interface of the namespace.
+func (n *netns) listen(heard func([]byte)) (stop func(), err error) {
 	var fd int
-	if err := b.sw.do(func() (err error) {
+	if err := n.do(func() (err error) {
 		all := binary.BigEndian.Uint16(binary.NativeEndian.AppendUint16(nil, unix.ETH_P_ALL)) // in network byte order
 		fd, err = unix.Socket(unix.AF_PACKET, unix.SOCK_RAW|unix.SOCK_CLOEXEC, int(all))
 		return err
@@ -42,8 +45,8 @@ func (b *bridge) listen(heard func([]byte)) (stop func(), err error) {
 				return
 			default:
 			}
-			if n, _, err := unix.Recvfrom(fd, frame, 0); err == nil {
-				heard(frame[:n])
+			if size, _, err := unix.Recvfrom(fd, frame, 0); err == nil {
+				heard(frame[:size])
 			}
 		}
 	})

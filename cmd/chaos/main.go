@@ -27,6 +27,7 @@ const about = `Real processes under faults. Needs root (network namespaces), and
     bin/chaos run --minutes 5              # what make chaos does
     bin/chaos nat                          # what make nat does
     bin/chaos county --boxes 100           # what make county does
+    bin/chaos traffic --boxes 20           # what make traffic does
     bin/chaos boxes FOLDER                 # what make boxes does; needs systemd-nspawn too
     bin/chaos examples FOLDER              # what make examples does; needs systemd-nspawn too
     bin/chaos failover -n 20               # how long the record stands still when its leader is killed`
@@ -44,6 +45,7 @@ type commands struct {
 	Run      runCmd      `cmd:"" default:"withargs" help:"A county under faults, and the table of what became of it."`
 	NAT      natCmd      `cmd:"" name:"nat" help:"A real county whose stations are all behind routers, from its first admin to links that die."`
 	County   bigCmd      `cmd:"" help:"A real county of many boxes: a list of people, a dead relay, and power that returns everywhere."`
+	Traffic  trafficCmd  `cmd:"" help:"What the stations of an idle county send and receive, by purpose."`
 	Boxes    boxesCmd    `cmd:"" help:"A real county of Debian machines, from its packages: pairing, upgrades, and a lost centre."`
 	Examples examplesCmd `cmd:"" help:"The manual's shell examples, word for word, on Debian machines."`
 	Failover failoverCmd `cmd:"" help:"Kill the leader again and again and measure the gap."`
