@@ -21,6 +21,8 @@ type trackedConn struct {
 	directSince time.Time // when the router chose to dial the peer's address for it; zero: it did not
 	rare        bool      // it has rareKeepAlive
 	doubted     time.Time // see Doubt
+
+	counted segments // guarded by the meter's lock
 }
 
 func (p *Port) track(raw net.Conn) (*trackedConn, error) {
@@ -37,6 +39,7 @@ func (p *Port) track(raw net.Conn) (*trackedConn, error) {
 }
 
 func (t *trackedConn) Close() error {
+	t.countHeaders()
 	t.p.mu.Lock()
 	delete(t.p.conns, t)
 	if t.proto == ProtoRelay {

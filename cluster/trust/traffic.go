@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Flow counts the bytes of one protocol at the mesh port, TLS included, without the headers of TCP and IP.
+// Flow counts the bytes of one protocol at the mesh port, TLS included. The headers of all protocols are a flow of their own.
 type Flow struct {
 	In, Out uint64  // since the port was opened
 	Rate    float64 // bytes per second in both directions, over the last minute or since the start
@@ -26,12 +26,14 @@ const (
 
 // meter counts bytes by protocol.
 type meter struct {
-	mu    sync.Mutex
-	flows map[string]*flow
+	mu      sync.Mutex
+	flows   map[string]*flow
+	headers *flow
 }
 
 type flow struct {
 	in, out atomic.Uint64
+	headers *flow    // the meter's
 	samples []sample // guarded by the meter's lock
 }
 
@@ -42,14 +44,18 @@ type sample struct {
 
 func (f *flow) total() uint64 { return f.in.Load() + f.out.Load() }
 
-func newMeter() *meter { return &meter{flows: map[string]*flow{}} }
+func newMeter() *meter {
+	m := &meter{flows: map[string]*flow{}}
+	m.headers = m.of(trafficHeaders)
+	return m
+}
 
 func (m *meter) of(purpose string) *flow {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	f := m.flows[purpose]
 	if f == nil {
-		f = &flow{samples: []sample{{at: time.Now()}}}
+		f = &flow{headers: m.headers, samples: []sample{{at: time.Now()}}}
 		m.flows[purpose] = f
 	}
 	return f
@@ -89,6 +95,7 @@ func (p *Port) sampleTraffic() {
 	for {
 		select {
 		case now := <-tick.C:
+			p.countHeaders()
 			p.meter.sample(now)
 			p.spareKeepAlives()
 		case <-p.ctx.Done():
@@ -132,11 +139,17 @@ type countedPackets struct {
 func (c countedPackets) ReadFrom(b []byte) (int, net.Addr, error) {
 	n, from, err := c.PacketConn.ReadFrom(b)
 	c.flow.in.Add(uint64(n))
+	if err == nil {
+		c.flow.headers.in.Add(ipHeader(from) + udpHeader)
+	}
 	return n, from, err
 }
 
 func (c countedPackets) WriteTo(b []byte, to net.Addr) (int, error) {
 	n, err := c.PacketConn.WriteTo(b, to)
 	c.flow.out.Add(uint64(n))
+	if err == nil {
+		c.flow.headers.out.Add(ipHeader(to) + udpHeader)
+	}
 	return n, err
 }

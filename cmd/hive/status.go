@@ -202,7 +202,7 @@ func printTraffic(to console, list []api.MeshTraffic) {
 		sum += x.Rate
 	}
 	rows = append(rows, []string{say("合计", "all"), "", "", fmt.Sprintf("%.0f", sum)})
-	printSection(to, say("站间网络端口的流量（字节，含 TLS，不含 TCP 和 IP 包头）", "bytes over the mesh port (TLS included, the headers of TCP and IP not)"), rows...)
+	printSection(to, say("站间网络端口的流量（字节，含 TLS；headers 是包头、确认包和重传）", "bytes over the mesh port (TLS included; headers: packet headers, acknowledgements and retransmissions)"), rows...)
 }
 
 func formatUint(n uint64) string { return strconv.FormatUint(n, 10) }

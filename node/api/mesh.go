@@ -78,7 +78,8 @@ type MeshKey struct {
 	Entry      uint64 `json:"entry,omitempty" doc:"index of the change in the home cell's record; absent for the first key, or if not recorded yet"`
 }
 
-// MeshTraffic is the traffic of one protocol, including TLS but not TCP and IP headers.
+// MeshTraffic is the traffic of one protocol, including TLS. The protocol "headers" stands for the packet headers,
+// acknowledgements and retransmissions of all.
 type MeshTraffic struct {
 	Protocol string  `json:"protocol"`
 	In       uint64  `json:"in"`   // bytes since the station started
