@@ -95,7 +95,10 @@ func (t *transport) deliver(b []byte, from net.Addr) {
 }
 
 // Receive takes a packet that came through a relay, and keeps b.
-func (g *Gossip) Receive(b []byte) { g.transport.deliver(b, &net.UDPAddr{}) }
+func (g *Gossip) Receive(b []byte) {
+	g.transport.port.CountRelayedPackets(len(b), 0)
+	g.transport.deliver(b, &net.UDPAddr{})
+}
 
 // stableIP returns a station's constant address for memberlist: a unique local one (RFC 4193) that is never dialled.
 func stableIP(s alerts.StationID) net.IP {
@@ -136,6 +139,7 @@ func (t *transport) WriteTo(b []byte, addr string) (time.Time, error) {
 // WriteToAddress implements memberlist.NodeAwareTransport.
 func (t *transport) WriteToAddress(b []byte, a memberlist.Address) (time.Time, error) {
 	if t.relay != nil && t.relay(alerts.StationID(a.Name), b) {
+		t.port.CountRelayedPackets(0, len(b))
 		return time.Now(), nil
 	}
 	to, err := t.currentAddr(a)

@@ -16,7 +16,7 @@ type Flow struct {
 // Names of traffic that belongs to no protocol.
 const (
 	TrafficHandshakes = "handshakes"     // until both ends have authenticated
-	TrafficPackets    = "gossip-packets" // UDP
+	TrafficPackets    = "gossip-packets" // by UDP or over links
 )
 
 const (
@@ -33,6 +33,7 @@ type meter struct {
 
 type flow struct {
 	in, out atomic.Uint64
+	relayed *flow    // further bytes of this purpose, which are also in the flow of the links
 	headers *flow    // the meter's
 	samples []sample // guarded by the meter's lock
 }
@@ -41,8 +42,6 @@ type sample struct {
 	at    time.Time
 	bytes uint64
 }
-
-func (f *flow) total() uint64 { return f.in.Load() + f.out.Load() }
 
 func newMeter() *meter {
 	m := &meter{flows: map[string]*flow{}}
@@ -55,7 +54,7 @@ func (m *meter) of(purpose string) *flow {
 	defer m.mu.Unlock()
 	f := m.flows[purpose]
 	if f == nil {
-		f = &flow{headers: m.headers, samples: []sample{{at: time.Now()}}}
+		f = &flow{relayed: new(flow), headers: m.headers, samples: []sample{{at: time.Now()}}}
 		m.flows[purpose] = f
 	}
 	return f
@@ -65,8 +64,9 @@ func (m *meter) of(purpose string) *flow {
 func (m *meter) sample(now time.Time) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	for _, f := range m.flows {
-		f.samples = append(f.samples, sample{now, f.total()})
+	for purpose, x := range m.countLocked() {
+		f := m.flows[purpose]
+		f.samples = append(f.samples, sample{now, x.In + x.Out})
 		f.samples = f.samples[max(0, len(f.samples)-trafficKept):]
 	}
 }
@@ -74,16 +74,37 @@ func (m *meter) sample(now time.Time) {
 func (m *meter) read(now time.Time) map[string]Flow {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	out := map[string]Flow{}
-	for purpose, f := range m.flows {
-		x := Flow{In: f.in.Load(), Out: f.out.Load()}
-		since := f.samples[0]
+	out := m.countLocked()
+	for purpose, x := range out {
+		since := m.flows[purpose].samples[0]
 		if d := now.Sub(since.at).Seconds(); d > 0 {
-			x.Rate = float64(x.In+x.Out-since.bytes) / d
+			x.Rate = max(0, float64(x.In+x.Out)-float64(since.bytes)) / d
 		}
 		out[purpose] = x
 	}
 	return out
+}
+
+// countLocked returns the bytes of each purpose. What this station's own streams and packets take of its links counts for
+// their purposes, and not for the links.
+func (m *meter) countLocked() map[string]Flow {
+	out, relayed := map[string]Flow{}, Flow{}
+	for purpose, f := range m.flows {
+		in, sent := f.relayed.in.Load(), f.relayed.out.Load()
+		relayed.In, relayed.Out = relayed.In+in, relayed.Out+sent
+		out[purpose] = Flow{In: f.in.Load() + in, Out: f.out.Load() + sent}
+	}
+	if links, linked := out[ProtoRelay]; linked {
+		out[ProtoRelay] = Flow{In: links.In - min(links.In, relayed.In), Out: links.Out - min(links.Out, relayed.Out)}
+	}
+	return out
+}
+
+// CountRelayedPackets counts bytes of gossip's packets that this station has received and sent over its links.
+func (p *Port) CountRelayedPackets(in, out int) {
+	f := p.meter.of(TrafficPackets).relayed
+	f.in.Add(uint64(in))
+	f.out.Add(uint64(out))
 }
 
 // Traffic returns the port's traffic by protocol.
@@ -104,13 +125,13 @@ func (p *Port) sampleTraffic() {
 	}
 }
 
-// countAs counts the connection's further bytes under a name. Those of a relayed one are in its link's count already.
+// countAs counts the connection's further bytes under a name.
 func (t *trackedConn) countAs(name string) {
+	f := t.p.meter.of(name)
 	if isRelayed(t.Conn) {
-		t.flow.Store(new(flow))
-		return
+		f = f.relayed
 	}
-	t.flow.Store(t.p.meter.of(name))
+	t.flow.Store(f)
 }
 
 // Read implements net.Conn.

@@ -92,6 +92,30 @@ func TestARunOfAnyLengthShowsAsDownInFiftySeconds(t *testing.T) {
 	}
 }
 
+func TestARelaysWordOnlyPutsOffTheQuestion(t *testing.T) {
+	const linkEnds = 9 // seconds after a death
+	for _, x := range []struct {
+		honest       bool
+		dead, within int
+	}{{true, 1, 50}, {true, 30, 50}, {false, 1, askLinkedEvery + 50}} {
+		c, ended := newCounty(40), false
+		for _, r := range c.rolls {
+			r.Linked = func(id alerts.StationID) bool { return !ended || c.rolls[id] != nil }
+		}
+		c.run(5 * askLinkedEvery)
+		if c.sent[Ask] != 5*40 {
+			t.Errorf("40 idle stations asked %d times in five periods", c.sent[Ask])
+		}
+		for _, id := range c.ids[:x.dead] {
+			delete(c.rolls, id)
+		}
+		c.run(linkEnds)
+		ended = x.honest
+		c.run(x.within - linkEnds)
+		c.allShowDown(t, x.dead)
+	}
+}
+
 func TestWithoutPacketsAGapIsAnnouncedOverStreams(t *testing.T) {
 	c := newCounty(10)
 	c.lose = func(_ alerts.StationID, m Message) bool { return !m.Stream }
