@@ -5,6 +5,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"hivemesh/cluster/memnet"
 )
 
 const (
@@ -61,6 +63,18 @@ func TestAQuietBoxThatDiesShowsAsDownWithinAMinute(t *testing.T) {
 	}
 	t.Run("routed", func(t *testing.T) { inCounty(t, LinksMixed, dies) })
 	t.Run("behind relays", func(t *testing.T) { inNATCounty(t, LinksMixed, nil, dies) })
+}
+
+// Rare keep-alives must not leave an alarm waiting in a stream that died long before.
+func TestAQuietBoxGivesUpItsDeadStreamsAsSoon(t *testing.T) {
+	inCounty(t, LinksMixed, func(m *mesh) {
+		time.Sleep(quietAfter / 2)
+		m.net.Isolate(zhangyong)
+		m.eventually(memnet.StreamTimeout+time.Second, "its streams have ended", func() bool {
+			s := m.nodes[zhangyong].peer.LinkStats()
+			return s.In+s.Out == 0
+		})
+	})
 }
 
 // The box follows another cell and has a leader, so nothing but the others' sums tells it that it has missed something.

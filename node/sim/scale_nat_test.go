@@ -15,8 +15,12 @@ import (
 const (
 	scaleRelays = 2
 	month       = 30 * 24 * time.Hour
-	// billedFor is how long idle bytes are counted: memberlist exchanges the lists of 400 members every five minutes.
-	billedFor = 5 * time.Minute
+	// quietAfter is how long after the start the checks of addresses have become rare, and unused streams have ended.
+	quietAfter = 6 * time.Minute
+	// billedFor is how long idle bytes are counted: two periods of the rare keep-alives.
+	billedFor = 8 * time.Minute
+	// The most that the median idle box may use in a month, in GB.
+	relayedGB, routedGB = 0.5, 1.0
 )
 
 // TestScaleBehindNAT is TestScale with -stations boxes behind NAT and two relays, of which one then loses its power.
@@ -31,8 +35,7 @@ func TestScaleBehindNAT(t *testing.T) {
 			}
 			return true
 		}, "every box has both relays")
-		time.Sleep(2 * idleFor) // the checks of their addresses have become rare
-		billed := l.billed()
+		billed := l.billed(scaleRelays, relayedGB)
 		for _, box := range l.on[scaleRelays:] {
 			if s, _ := box.Status("yongqing"); s.Followers > 0 {
 				l.t.Fatalf("a box feeds the record to %d others over its mobile line", s.Followers)
@@ -57,10 +60,11 @@ func TestScaleBehindNAT(t *testing.T) {
 	})
 }
 
-// billed returns what each box sends and receives in an idle month, in GB with all headers, ascending.
-func (l *large) billed() []float64 {
-	count := func(i int) float64 { return float64(l.net.WireBytes(string(l.ids[scaleRelays+i].Station))) }
-	out := make([]float64, len(l.on)-scaleRelays)
+// billed returns what each station from the first on sends and receives in an idle month, in GB with all headers, ascending.
+func (l *large) billed(first int, most float64) []float64 {
+	time.Sleep(quietAfter)
+	count := func(i int) float64 { return float64(l.net.WireBytes(string(l.ids[first+i].Station))) }
+	out := make([]float64, len(l.on)-first)
 	for i := range out {
 		out[i] = count(i)
 	}
@@ -69,6 +73,9 @@ func (l *large) billed() []float64 {
 		out[i] = (count(i) - out[i]) * float64(month/billedFor) / 1e9
 	}
 	slices.Sort(out)
+	if at(out, 50) > most && *scaleLoss == 0 {
+		l.t.Errorf("the median idle box uses %.2f GB a month, want at most %v", at(out, 50), most)
+	}
 	return out
 }
 

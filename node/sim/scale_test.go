@@ -44,9 +44,10 @@ const (
 	hearMost = 2 * time.Minute
 	idleFor  = time.Minute
 	// gossipQuiet is longer than memberlist's timers run after it was closed.
-	gossipQuiet = 3 * time.Minute
-	scaleAlarms = 20
-	nearMetres  = 3000.0 // second ring of an abduction
+	gossipQuiet  = 3 * time.Minute
+	scaleAlarms  = 20
+	scaleOffices = 4      // the first stations of a routed county: three posts and the county's office
+	nearMetres   = 3000.0 // second ring of an abduction
 )
 
 // large is a county of stations without HTTP: mesh port, gossip, pending set, flash, sync and record.
@@ -75,14 +76,14 @@ func TestScale(t *testing.T) {
 		l.net.Loss("", *scaleLoss)
 		time.Sleep(idleFor)
 		after := measured()
-		idle := l.idle()
+		idle := l.billed(scaleOffices, routedGB)
 		out, in := l.streams()
 		near, far := l.alarms(0, n)
 		torn := l.torn()
-		fmt.Fprintf(os.Stderr, "stations | all know all after | idle B/s a station, median (most) | of it gossip | streams out / in, most | "+
+		fmt.Fprintf(os.Stderr, "stations | all know all after | idle GB a month on the wire, median (most) | streams out / in, most | "+
 			"alarm near p50 / p99 | anywhere p50 / p99 / last | with a third cut off and one bridge, last | memory a station | goroutines a station\n"+
-			"%d | %v | %.0f (%.0f) | %.0f | %d / %d | %v / %v | %v / %v / %v | %v | %d KB | %d\n",
-			n, l.settled.Round(time.Second), at(idle.all, 50), at(idle.all, 100), at(idle.gossip, 50), out, in,
+			"%d | %v | %.2f (%.2f) | %d / %d | %v / %v | %v / %v / %v | %v | %d KB | %d\n",
+			n, l.settled.Round(time.Second), at(idle, 50), at(idle, 100), out, in,
 			ms(at(near, 50)), ms(at(near, 99)), ms(at(far, 50)), ms(at(far, 99)), ms(at(far, 100)), ms(torn),
 			(after.bytes-before.bytes)/uint64(n)>>10, (after.goroutines-before.goroutines)/n)
 	})
@@ -233,35 +234,6 @@ func (l *large) wait(done func() bool, what string) time.Duration {
 			l.t.Fatalf("not within %v: %s (the worst informed knows %d of %d)", settleMost, what, l.known(), len(l.on))
 		}
 	}
-}
-
-// rates are bytes a second of each station, in both directions, ascending.
-type rates struct{ all, gossip []float64 }
-
-func (l *large) idle() (r rates) {
-	count := func() (all, gossip []float64) {
-		for _, c := range l.on {
-			sum, of := 0.0, 0.0
-			for proto, f := range c.Traffic() {
-				sum += float64(f.In + f.Out)
-				if strings.Contains(proto, "gossip") {
-					of += float64(f.In + f.Out)
-				}
-			}
-			all, gossip = append(all, sum), append(gossip, of)
-		}
-		return all, gossip
-	}
-	all, of := count()
-	time.Sleep(idleFor)
-	r.all, r.gossip = count()
-	for i := range all {
-		r.all[i] = (r.all[i] - all[i]) / idleFor.Seconds()
-		r.gossip[i] = (r.gossip[i] - of[i]) / idleFor.Seconds()
-	}
-	slices.Sort(r.all)
-	slices.Sort(r.gossip)
-	return r
 }
 
 // streams returns the maximum of streams that a station has opened, and that others have opened to one.

@@ -1,0 +1,45 @@
+package gossip_test
+
+import (
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/trust"
+)
+
+// The cut outlasts the repetitions of the news, and is too short for anybody to show as down.
+func TestListsAreExchangedOnlyWhenNewsWasMissed(t *testing.T) {
+	for size, within := range map[int]time.Duration{5: 80 * time.Second, 34: 140 * time.Second} {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			t.Parallel()
+			synctest.Test(t, func(t *testing.T) {
+				m := newMesh(t)
+				defer time.Sleep(3 * time.Minute)
+				defer m.stopAll()
+				m.county(size, reached(gossip.ReachDirect, true))
+				time.Sleep(5 * time.Minute)
+				exchanged := func() uint64 { return m.port[box(1)].Traffic()[trust.ProtoGossip].In }
+				before := exchanged()
+				time.Sleep(10 * time.Minute)
+				if n := exchanged() - before; n > 0 {
+					t.Errorf("an idle station was sent %d bytes of lists", n)
+				}
+
+				m.net.Loss(string(box(1)), 1)
+				m.on[box(3)].SetMap(7)
+				time.Sleep(3 * time.Second)
+				m.net.Loss(string(box(1)), 0)
+				if x, _ := m.on[box(1)].Member(box(3)); x.Map == 7 {
+					t.Fatal("it has not missed the news")
+				}
+				time.Sleep(within)
+				if x, _ := m.on[box(1)].Member(box(3)); x.Map != 7 {
+					t.Errorf("it has not learned the news within %v", within)
+				}
+			})
+		})
+	}
+}
