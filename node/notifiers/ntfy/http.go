@@ -3,6 +3,7 @@ package ntfy
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
@@ -78,12 +79,18 @@ func (s *Server) poll(w http.ResponseWriter, r *http.Request, topics []topic) {
 	s.catchUp(st)
 	w.Header().Set("Content-Type", linesType)
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTimeout)) // net/http resets it after the request
-	origin := originOf(r)
-	for _, m := range s.take(st) {
-		if _, err := w.Write(messageLine(m, origin)); err != nil {
-			return
+	_ = s.writeBacklog(json.NewEncoder(w), st, originOf(r))
+}
+
+// writeBacklog writes the messages that wait for a stream, each with one Write.
+func (s *Server) writeBacklog(out *json.Encoder, st *stream, origin string) error {
+	backlog := s.take(st)
+	for k := range backlog {
+		if err := out.Encode(messageLine(&backlog[k], origin)); err != nil {
+			return err
 		}
 	}
+	return nil
 }
 
 func (s *Server) subscribe(w http.ResponseWriter, r *http.Request, topics []topic, socket bool) {
@@ -155,10 +162,21 @@ func (s *Server) serveSocket(ctx context.Context, w http.ResponseWriter, r *http
 	<-read
 }
 
+// lineWriter sends one whole line, and does not keep it.
+type lineWriter func(line []byte) error
+
+func (f lineWriter) Write(line []byte) (int, error) {
+	if err := f(line); err != nil {
+		return 0, err
+	}
+	return len(line), nil
+}
+
 // pump writes the stream's events until it ends or a write fails. It also ends a stream when one of its topics has
 // appeared or gone: the app connects again and gets those that exist then.
-func (s *Server) pump(ctx context.Context, st *stream, origin string, write func([]byte) error) {
-	if write(s.eventLine("open", st.topics)) != nil {
+func (s *Server) pump(ctx context.Context, st *stream, origin string, write lineWriter) {
+	out := json.NewEncoder(write)
+	if out.Encode(s.eventLine("open", st.topics)) != nil {
 		return
 	}
 	keepalive := time.NewTicker(keepaliveEvery)
@@ -169,14 +187,12 @@ func (s *Server) pump(ctx context.Context, st *stream, origin string, write func
 			return
 		case <-keepalive.C:
 			changed := slices.ContainsFunc(st.topics, func(t topic) bool { return s.source.Admits(t.key) != t.admitted })
-			if changed || write(s.eventLine("keepalive", st.topics)) != nil {
+			if changed || out.Encode(s.eventLine("keepalive", st.topics)) != nil {
 				return
 			}
 		case <-st.wake:
-			for _, m := range s.take(st) {
-				if write(messageLine(m, origin)) != nil {
-					return
-				}
+			if s.writeBacklog(out, st, origin) != nil {
+				return
 			}
 		}
 	}

@@ -2,7 +2,6 @@ package ntfy
 
 import (
 	"crypto/rand"
-	"encoding/json"
 	"strconv"
 	"strings"
 )
@@ -34,20 +33,20 @@ type lineAction struct {
 	Body   string `json:"body,omitempty"`
 }
 
-// eventLine encodes an "open" or "keepalive" event.
-func (s *Server) eventLine(event string, topics []topic) []byte {
+// eventLine returns an "open" or "keepalive" event.
+func (s *Server) eventLine(event string, topics []topic) *line {
 	names := make([]string, len(topics))
 	for k, t := range topics {
 		names[k] = t.name
 	}
-	return line{ID: rand.Text(), Time: s.now().Unix(), Event: event, Topic: strings.Join(names, ",")}.encode()
+	return &line{ID: rand.Text(), Time: s.now().Unix(), Event: event, Topic: strings.Join(names, ",")}
 }
 
-// messageLine encodes a message for a subscriber who connected to origin.
-func messageLine(m addressed, origin string) []byte {
-	l := line{ID: m.ID, Time: m.Time.Unix(), Event: "message", Topic: m.topic, Title: m.Title, Message: &m.Text, Priority: m.Priority}
-	l.Click, l.Sequence = m.Click, m.Sequence
-	for k, a := range m.Actions[:min(len(m.Actions), maxActions)] {
+// messageLine returns a message for a subscriber who connected to origin.
+func messageLine(m *addressed, origin string) *line {
+	l := &line{ID: m.ID, Time: m.Time.Unix(), Event: "message", Topic: m.topic, Title: m.Title, Message: &m.Text, Priority: m.Priority}
+	l.Click, l.Sequence, l.Actions = m.Click, m.Sequence, make([]lineAction, min(len(m.Actions), maxActions))
+	for k, a := range m.Actions[:len(l.Actions)] {
 		action := lineAction{ID: m.ID + "-" + strconv.Itoa(k), Action: "view", Label: a.Label, URL: a.Path}
 		if strings.HasPrefix(a.Path, "/") {
 			action.URL = origin + a.Path
@@ -55,12 +54,7 @@ func messageLine(m addressed, origin string) []byte {
 		if !a.View {
 			action.Action, action.Method, action.Body = "http", "POST", a.Body
 		}
-		l.Actions = append(l.Actions, action)
+		l.Actions[k] = action
 	}
-	return l.encode()
-}
-
-func (l line) encode() []byte {
-	b, _ := json.Marshal(l) // strings and numbers cannot fail
-	return append(b, '\n')
+	return l
 }
