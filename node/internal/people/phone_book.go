@@ -57,7 +57,8 @@ func (r *Registry) ByNumber(number string) (alerts.Contact, bool) {
 func (r *Registry) ByPushAddress(hash alerts.Hash) (alerts.PersonID, alerts.PushAddress, bool) {
 	now := r.current.Load()
 	o, ok := now.phones().byPush[hash]
-	return o.person, o.address, ok && r.checkOf(now).counts(o.person, o.address)
+	check := r.checkIn(now, r.county.Territory()) // unlike checkOf it is inlined, and allocates nothing
+	return o.person, o.address, ok && check.counts(o.person, o.address)
 }
 
 // Resting returns a function that says why a person's telephone is not to be rung at a time, or "". A shift on a roster
