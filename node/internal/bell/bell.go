@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -80,7 +81,7 @@ func Key(s alerts.Summons) string {
 	if !s.Event.IsZero() {
 		return "a" + s.Event.Short()
 	}
-	return fmt.Sprint(s.Wave)
+	return strconv.Itoa(s.Wave)
 }
 
 // callOf returns the call for support that a Key names, or nil.

@@ -5,12 +5,13 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"errors"
-	"fmt"
+	"hash"
 	"io"
 	"net/http"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -34,12 +35,23 @@ type token struct {
 	going    bool
 }
 
-func (t token) sign(secret []byte, k ntfy.Key) string {
-	text := fmt.Sprintf("%s %s %t %s", t.incident, t.summons, t.going, t.person)
-	mac := hmac.New(sha256.New, secret)
-	mac.Write(k[:])
-	mac.Write([]byte(text))
-	return base64.RawURLEncoding.EncodeToString(mac.Sum(nil)[:16]) + " " + text
+// signer signs tokens. It keeps its HMAC, because making one costs more than using it, and an alarm has thousands of buttons.
+type signer struct {
+	mu     sync.Mutex
+	mac    hash.Hash
+	buffer []byte
+}
+
+func newSigner(secret []byte) *signer { return &signer{mac: hmac.New(sha256.New, secret)} }
+
+func (s *signer) sign(t token, k ntfy.Key) string {
+	text := string(t.incident) + " " + t.summons + " " + strconv.FormatBool(t.going) + " " + string(t.person)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.buffer = append(append(s.buffer[:0], k[:]...), text...)
+	s.mac.Reset()
+	s.mac.Write(s.buffer)
+	return base64.RawURLEncoding.EncodeToString(s.mac.Sum(s.buffer[:0])[:16]) + " " + text
 }
 
 // readToken returns false unless an address that has not ended signed the text.
@@ -51,7 +63,7 @@ func (p *Pusher) readToken(text string) (t token, ok bool) {
 	t = token{alerts.PersonID(f[4]), alerts.IncidentID(f[1]), f[2], f[3] == "true"}
 	contact, _ := p.bell.People.Contact(t.person)
 	return t, contact.Bell != nil && slices.ContainsFunc(contact.Bell.Push, func(a alerts.PushAddress) bool {
-		return hmac.Equal([]byte(t.sign(p.secret, a.Hash)), []byte(text)) && source{p}.Admits(a.Hash)
+		return hmac.Equal([]byte(p.signer.sign(t, a.Hash)), []byte(text)) && source{p}.Admits(a.Hash)
 	})
 }
 

@@ -36,15 +36,15 @@ type sent struct {
 
 // messageID is the same at every station and after a restart: the app shows each id once.
 func messageID(parts ...any) string {
-	sum := sha256.Sum256(fmt.Appendln(nil, parts...))
-	return base32.StdEncoding.EncodeToString(sum[:])[:12]
+	sum := sha256.Sum256(fmt.Appendln(make([]byte, 0, 128), parts...))
+	return base32.StdEncoding.EncodeToString(sum[:8])[:12]
 }
 
 // messageLocked returns what a subscriber is to see of an incident now, if he has not been sent that, or again is true. Each
 // change is a new message: the app goes on ringing if a ringing one is replaced or cleared.
-func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber, again bool) (m ntfy.Message, ok bool) {
+func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, n *news, s *subscriber, again bool) (m ntfy.Message, ok bool) {
 	had := one.sent[s.key]
-	summons, summoned := p.bell.SummonsFor(i, s.who)
+	summons, summoned := p.bell.County.Rules().SummonsFor(i, s.who, n.now)
 	if had == nil {
 		if !summoned && !p.mayHaveHad(i, s) {
 			return m, false
@@ -60,7 +60,7 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 	}
 	key := bell.Key(summons)
 	newSummons := summoned && key != had.summons
-	sameSummons := summoned && key == had.summons && had.revision == bell.Revision(i)
+	sameSummons := summoned && key == had.summons && had.revision == n.revision
 	settled := had.support && p.bell.SupportOver(i) && p.bell.EndingFor(i, s.who, had.alarm) == ""
 	calledSince := newSummons && (!summons.Event.IsZero() || summons.Wave > had.wave)
 	resting, neverRung := s.resting != "", had.summons == ""
@@ -75,15 +75,16 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 			p.report(i, s, summons, alerts.DeliveryUnreachable, s.resting)
 		}
 		return m, false
-	case settled && !calledSince && had.revision == bell.Revision(i):
+	case settled && !calledSince && had.revision == n.revision:
 		m = ntfy.Message{ID: messageID(s.who.Person, i.ID, had.summons, bell.Settled), Title: had.title, Text: string(bell.Settled) + bell.Numbered(i), Priority: popsUp}
 		if summoned {
 			m.Actions = p.actions(i, s, summons)
 		}
 	case sameSummons, newSummons && !resting:
 		had.support, had.wave = summons.Support, summons.Wave
-		m = p.summonsMessage(i, s, summons)
-		had.summons, had.alarm, had.title, had.revision = key, i.AlarmOpen(), p.bell.NoticeOf(i).Title(), bell.Revision(i)
+		words := p.wordingOf(i, n, summons)
+		m = p.summonsMessage(i, s, summons, words)
+		had.summons, had.alarm, had.title, had.revision = key, i.AlarmOpen(), words.laterTitle, n.revision
 		p.report(i, s, summons, alerts.DeliverySent, "")
 	case neverRung:
 		return m, false
@@ -96,7 +97,7 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, s *subscriber,
 	if m.ID == "" || m.ID == had.latest && !again {
 		return m, false
 	}
-	had.latest, m.Time = m.ID, p.bell.Now()
+	had.latest, m.Time = m.ID, n.now
 	return m, true
 }
 
@@ -112,10 +113,9 @@ func (p *Pusher) mayHaveHad(i *alerts.Incident, s *subscriber) bool {
 	return (answered || calledEarlier) && rules.ClassOf(s.who.Subject, i) != ""
 }
 
-func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alerts.Summons) ntfy.Message {
-	n := p.bell.NoticeOf(i).For(summons)
+func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alerts.Summons, words wording) ntfy.Message {
 	m := ntfy.Message{
-		ID: messageID(s.who.Person, i.ID, bell.Key(summons)), Title: n.Title(), Text: n.Advice + "请按下面的按钮答复。" + bell.Numbered(i),
+		ID: messageID(s.who.Person, i.ID, bell.Key(summons)), Title: words.title, Text: words.text,
 		Priority: sounds, Actions: p.actions(i, s, summons),
 	}
 	switch {
@@ -170,7 +170,7 @@ func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m n
 
 func (p *Pusher) actions(i *alerts.Incident, s *subscriber, summons alerts.Summons) []ntfy.Action {
 	button := func(label string, going bool) ntfy.Action {
-		return ntfy.Action{Label: label, Path: answerPath, Body: token{s.who.Person, i.ID, bell.Key(summons), going}.sign(p.secret, s.key)}
+		return ntfy.Action{Label: label, Path: answerPath, Body: p.signer.sign(token{s.who.Person, i.ID, bell.Key(summons), going}, s.key)}
 	}
 	return append([]ntfy.Action{button("我去", true), button("去不了", false)}, p.viewAction(i, s)...)
 }

@@ -52,7 +52,7 @@ type Pusher struct {
 	presence *presence.Tracker
 	warnings *warning.Room
 	server   *ntfy.Server
-	secret   []byte
+	signer   *signer
 
 	mu          sync.Mutex
 	subscribers map[ntfy.Key]*subscriber
@@ -86,7 +86,7 @@ func New(cfg Config) *Pusher {
 	p := &Pusher{
 		peer: cfg.Peer, bell: cfg.Bell, presence: cfg.Presence, subscribers: map[ntfy.Key]*subscriber{}, recent: map[alerts.IncidentID]*incident{},
 		tests: map[alerts.PersonID]*testRing{}, changed: map[alerts.IncidentID]bool{}, wake: make(chan struct{}, 1), stop: make(chan struct{}),
-		secret: cfg.Secret, warnings: cfg.Warnings,
+		signer: newSigner(cfg.Secret), warnings: cfg.Warnings,
 	}
 	p.server = ntfy.NewServer(source{p})
 	p.peer.HandleTopic(testTopic, p.receiveTest)
@@ -224,12 +224,12 @@ func (p *Pusher) push(in alerts.IncidentID) {
 	if one == nil || len(p.subscribers) == 0 {
 		return
 	}
-	orders := p.ordersOf(i)
+	n, orders := p.newsLocked(i), p.ordersOf(i)
 	for _, s := range p.concernedLocked(i, one) {
 		if !p.server.Listens(s.key) {
 			continue // it has gone since the last refresh, and the desk must not be told that it was sent anything
 		}
-		if m, is := p.messageLocked(i, one, s, false); is {
+		if m, is := p.messageLocked(i, one, n, s, false); is {
 			p.server.Deliver(s.key, m)
 		}
 		for _, m := range p.orderMessagesLocked(i, one, s, orders, false) {
@@ -333,7 +333,7 @@ func (p source) Messages(k ntfy.Key) (out []ntfy.Message) {
 	p.subscribers[k] = s
 	for in, one := range p.recent {
 		if i, ok := p.bell.View.Shown(in); ok {
-			if m, is := p.messageLocked(i, one, s, true); is {
+			if m, is := p.messageLocked(i, one, p.newsLocked(i), s, true); is {
 				out = append(out, m)
 			}
 			if i.Answers[s.who.Person].Coming() {

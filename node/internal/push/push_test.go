@@ -121,7 +121,7 @@ func TestAnotherStationCannotMakeAButton(t *testing.T) {
 		in := p.Raise(alerts.Raised{Category: "fire"})
 		button := p.shows(fire)[0].Actions[0]
 		for station, want := range map[*roomtest.Cluster]int{roomtest.New(p.t, roomtest.Box): http.StatusForbidden, p.Cluster: http.StatusNoContent} {
-			button.Body = token{"vol-gao", in, "1", true}.sign(tokens.Secret(station.Identity, "buttons"), p.key)
+			button.Body = newSigner(tokens.Secret(station.Identity, "buttons")).sign(token{"vol-gao", in, "1", true}, p.key)
 			p.press(button, want)
 		}
 	})

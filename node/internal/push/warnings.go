@@ -35,7 +35,7 @@ func (p *Pusher) warningMessages(k ntfy.Key, who alerts.PersonID, notices []warn
 		m := ntfy.Message{ID: messageID(who, n.Warning, n.Key), Time: p.bell.Now(), Title: n.Title, Text: n.Text, Priority: silent}
 		button := func(label string, here bool) ntfy.Action {
 			t := token{who, alerts.IncidentID(n.Warning), fmt.Sprint(ofWarning, n.Version), here}
-			return ntfy.Action{Label: label, Path: answerPath, Body: t.sign(p.secret, k)}
+			return ntfy.Action{Label: label, Path: answerPath, Body: p.signer.sign(t, k)}
 		}
 		switch {
 		case n.Asks:
