@@ -211,7 +211,7 @@ func (p *Pusher) track(i *alerts.Incident) *incident {
 	return one
 }
 
-// push sends every subscriber what is new for him of an incident.
+// push sends every subscriber what is new for him of an incident, the nearest first.
 func (p *Pusher) push(in alerts.IncidentID) {
 	i, ok := p.bell.View.Shown(in)
 	p.mu.Lock()
@@ -225,7 +225,8 @@ func (p *Pusher) push(in alerts.IncidentID) {
 		return
 	}
 	n, orders := p.newsLocked(i), p.ordersOf(i)
-	for _, s := range p.concernedLocked(i, one) {
+	for _, near := range nearestFirst(i, p.concernedLocked(i, one)) {
+		s := near.subscriber
 		if !p.server.Listens(s.key) {
 			continue // it has gone since the last refresh, and the desk must not be told that it was sent anything
 		}
