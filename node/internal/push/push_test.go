@@ -127,6 +127,19 @@ func TestAnotherStationCannotMakeAButton(t *testing.T) {
 	})
 }
 
+// Phones hold ids and buttons across an upgrade, and stations of two versions send the same alarm.
+func TestIDsAndButtonsKeepTheirBytes(t *testing.T) {
+	if got, want := messageID("vol-gao", "incident", 1), "PJMEAFQOOV76"; got != want {
+		t.Errorf("the id is %q, want %q", got, want)
+	}
+	s := newSigner([]byte("secret"))
+	for range 2 {
+		if got, want := s.sign(token{"vol-gao", "incident", "1", true}, ntfy.Key{1}), "Xpl3A-hLGbh-xAO9nRXi4w incident 1 true vol-gao"; got != want {
+			t.Errorf("the button is %q, want %q", got, want)
+		}
+	}
+}
+
 func TestAButtonAnswersOneWave(t *testing.T) {
 	atThePost(t, func(p *post) {
 		in := p.Raise(alerts.Raised{Category: "fire"})
