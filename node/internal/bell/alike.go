@@ -38,10 +38,10 @@ func (b *Bell) villageOf(i *alerts.Incident) string {
 
 // stillOpen returns an open alarm that a person could take an ended one for, or nil: it is alike, or has the same category and
 // village and lacks his answer. One that he left by accepting another lacks it too. A confirmed one comes first.
-func (b *Bell) stillOpen(ended *alerts.Incident, who alerts.PersonID) (found *alerts.Incident) {
+func (b *Bell) stillOpen(ended *alerts.Incident, who alerts.PersonID, alarms []*alerts.Incident) (found *alerts.Incident) {
 	rules := b.County.Rules()
-	for _, other := range b.View.Open() {
-		if !other.AlarmOpen() || other.ID == ended.ID || other.Raised.Category != ended.Raised.Category {
+	for _, other := range alarms {
+		if other.ID == ended.ID || other.Raised.Category != ended.Raised.Category {
 			continue
 		}
 		answer, answered := other.Answers[who]

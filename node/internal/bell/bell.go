@@ -159,15 +159,21 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 	return ""
 }
 
+// OpenAlarms returns the open incidents whose alarm has not ended.
+func (b *Bell) OpenAlarms() []*alerts.Incident {
+	return slices.DeleteFunc(b.View.Open(), func(i *alerts.Incident) bool { return !i.AlarmOpen() })
+}
+
 // EndingWords returns what a person is told of an ending. Two incidents may have the same title, so it has the number; and
 // somebody who is on his way to another one, or is still called by one that reads the same, must not be sent home.
-func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID) string {
-	for _, other := range b.View.Open() {
-		if e == StoodDown && other.AlarmOpen() && other.Answers[who].Coming() && other.ID != i.MergeTarget(b.View.Shown).ID {
+// alarms is the result of OpenAlarms.
+func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID, alarms []*alerts.Incident) string {
+	for _, other := range alarms {
+		if e == StoodDown && other.Answers[who].Coming() && other.ID != i.MergeTarget(b.View.Shown).ID {
 			return "这一起已解除" + Numbered(i) + "。您答应前往的另一起" + Numbered(other) + "仍在进行。"
 		}
 	}
-	if other := b.stillOpen(i, who); other != nil && e == StoodDown {
+	if other := b.stillOpen(i, who, alarms); other != nil && e == StoodDown {
 		return "这一起已解除" + Numbered(i) + "。另一起" + Numbered(other) + "还没有解除。"
 	}
 	return string(e) + Numbered(i)

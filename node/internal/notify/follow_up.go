@@ -132,7 +132,7 @@ func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) 
 		if !w.hasRoom() && !n.isComing(l) {
 			continue // it yields
 		}
-		text := l.Title + "：" + n.bell.EndingWords(ending, i, l.Person)
+		text := l.Title + "：" + n.bell.EndingWords(ending, i, l.Person, n.bell.OpenAlarms())
 		if name == api.ByCall {
 			text, l.CalledAt = spoken.Replace(text), time.Now()
 		}

@@ -190,7 +190,7 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 	if ending == bell.Done || ending != "" && !going {
 		return "", nil
 	} else if ending != "" {
-		return n.bell.EndingWords(ending, i, k.Person), nil
+		return n.bell.EndingWords(ending, i, k.Person, n.bell.OpenAlarms()), nil
 	}
 	var denied *alerts.Denied
 	var refused *api.Refusal

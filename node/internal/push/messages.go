@@ -89,7 +89,7 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, n *news, s *su
 	case neverRung:
 		return m, false
 	default:
-		m = p.laterMessage(i, s, had)
+		m = p.laterMessage(i, n, s, had)
 		if summoned && m.ID != "" {
 			m.Actions = p.actions(i, s, summons)
 		}
@@ -141,22 +141,23 @@ func madeIn(i *alerts.Incident, event alerts.Hash) alerts.IncidentID {
 
 // laterMessage returns the end, a correction, or the receipt for a button; one without an id if there is none. The first two
 // make a sound only for somebody who may be on his way.
-func (p *Pusher) laterMessage(i *alerts.Incident, s *subscriber, had *sent) (m ntfy.Message) {
+func (p *Pusher) laterMessage(i *alerts.Incident, n *news, s *subscriber, had *sent) (m ntfy.Message) {
 	target := i.MergeTarget(p.bell.View.Shown)
 	ending, answer := p.bell.EndingFor(i, s.who, had.alarm), target.Answers[s.who.Person]
 	m.Priority = silent
 	if answer.Coming() || ending == bell.Enough {
 		m.Priority = popsUp
 	}
-	switch revision := bell.Revision(i); {
+	switch {
 	case ending == bell.Done:
 	case ending != "":
 		restarts := slices.DeleteFunc(slices.Clone(target.Waves), func(w alerts.Wave) bool { return !w.Continues })
-		m.ID, m.Title, m.Text = messageID(s.who.Person, i.ID, ending, len(restarts)), had.title, p.bell.EndingWords(ending, i, s.who.Person)
-	case revision != had.revision:
-		n := p.bell.NoticeOf(i)
-		had.title = n.Title()
-		m.ID, m.Title, m.Text = messageID(s.who.Person, i.ID, "corrected", revision), n.Correction(), "请打开巡防页面查看。"
+		m.ID, m.Title = messageID(s.who.Person, i.ID, ending, len(restarts)), had.title
+		m.Text = p.bell.EndingWords(ending, i, s.who.Person, n.alarms())
+	case n.revision != had.revision:
+		notice := p.bell.NoticeOf(i)
+		had.title = notice.Title()
+		m.ID, m.Title, m.Text = messageID(s.who.Person, i.ID, "corrected", n.revision), notice.Correction(), "请打开巡防页面查看。"
 		m.Actions = p.viewAction(i, s)
 	case !answer.Event.IsZero() && target.AnswerWays()[answer.Event] == api.ByPush:
 		m.ID, m.Title, m.Text, m.Priority = messageID(s.who.Person, answer.Event), had.title, "已记下您去不了。", silent

@@ -1,6 +1,7 @@
 package push
 
 import (
+	"sync"
 	"time"
 
 	"hivemesh/alerts"
@@ -12,6 +13,7 @@ type news struct {
 	now      time.Time
 	revision string // bell.Revision
 	wordings map[alerts.Summons]wording
+	alarms   func() []*alerts.Incident // bell.OpenAlarms, which only an end needs
 }
 
 // wording is what a summons says to everybody who gets it.
@@ -22,7 +24,7 @@ type wording struct {
 
 // newsLocked reads the clock under the lock, so that no message is dated before an earlier one: a new stream sorts them by time.
 func (p *Pusher) newsLocked(i *alerts.Incident) *news {
-	return &news{now: p.bell.Now(), revision: bell.Revision(i), wordings: map[alerts.Summons]wording{}}
+	return &news{now: p.bell.Now(), revision: bell.Revision(i), wordings: map[alerts.Summons]wording{}, alarms: sync.OnceValue(p.bell.OpenAlarms)}
 }
 
 func (p *Pusher) wordingOf(i *alerts.Incident, n *news, summons alerts.Summons) wording {
