@@ -79,6 +79,9 @@ func TestTheOfficeSeesBoxesBehindRouters(t *testing.T) {
 		if after.Report == nil || after.Report.DiskFree != before.Report.DiskFree || len(after.Via) == 0 || !time.Time(*after.LastContact).Equal(time.Time(*before.LastContact)) {
 			t.Errorf("before the post's restart %+v, after it %+v", before, after)
 		}
+		if sent := before.Report.TrafficThisMonth; sent == 0 || after.Report.TrafficThisMonth != sent {
+			t.Errorf("the box's traffic was %d before the post's restart, and is %d", sent, after.Report.TrafficThisMonth)
+		}
 		_, _, metrics := m.fetch(post, "GET", "/metrics", "", nil)
 		if want := `hive_station_up{of="zhangyong",station="hancun-post"} 0`; !strings.Contains(string(metrics), want) {
 			t.Errorf("the metrics lack %s", want)

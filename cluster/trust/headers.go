@@ -8,8 +8,8 @@ import (
 )
 
 // trafficHeaders names what a SIM card is billed beyond the payload: the headers of IP, TCP and UDP, acknowledgements,
-// keep-alives and retransmissions. The kernel does not count for us dials that fail, the segments after Close, and
-// payload that arrives twice.
+// keep-alives and retransmissions. It lacks dials that fail, the segments after Close, and incoming payload that is
+// lost or arrives twice.
 const trafficHeaders = "headers"
 
 // Sizes of headers in bytes.

@@ -36,7 +36,7 @@ func TestTopFitsATerminalAndGivesNamesAndBackups(t *testing.T) {
 	at := alerts.Stamp(time.Date(2026, 3, 4, 3, 0, 0, 0, alerts.ChinaTime))
 	c := county{health: api.CountyHealth{Collects: true, Stations: []api.StationHealth{
 		{ID: "vab9e5444", Name: "东王庄村", State: api.StationSilent, LastContact: &at, Troubles: []api.Trouble{{Code: "silent"}}},
-		{ID: "centre", Name: strings.Repeat("县", 15), State: api.StationUp, Report: &api.StationReport{Version: "1.2.3", BacksUp: true, LastBackup: &at}},
+		{ID: "centre", Name: strings.Repeat("县", 15), State: api.StationUp, Report: &api.StationReport{Version: "1.2.3", BacksUp: true, LastBackup: &at, TrafficThisMonth: 480 << 20}},
 		{ID: "v2", State: api.StationUnknown},
 	}}}
 	for _, locale := range []string{"C", "zh_CN.UTF-8"} {
@@ -53,6 +53,9 @@ func TestTopFitsATerminalAndGivesNamesAndBackups(t *testing.T) {
 			if !strings.Contains(narrow.String(), want) {
 				t.Errorf("%q is missing in\n%s", want, &narrow)
 			}
+		}
+		if !strings.Contains(strings.Join(strings.Fields(wide.String()), " "), " 480 - ") {
+			t.Errorf("--wide lacks this month's traffic, or invents last month's:\n%s", &wide)
 		}
 		if !strings.Contains(wide.String(), say("内存 MB", "memory MB")) {
 			t.Errorf("--wide lacks the last column:\n%s", &wide)

@@ -77,6 +77,9 @@ type StationReport struct {
 	BacksUp    bool          `json:"backs_up,omitempty" doc:"it has a backup folder"`
 	LastBackup *alerts.Stamp `json:"last_backup,omitempty" doc:"when the newest checked backup in that folder was made"`
 
+	TrafficThisMonth uint64 `json:"traffic_this_month,omitempty" doc:"bytes to and from other stations in this calendar month, headers included; absent: it has reported none"`
+	TrafficLastMonth uint64 `json:"traffic_last_month,omitempty" doc:"the same for the month before"`
+
 	Screens uint32 `json:"screens" doc:"connected pages"`
 	Open    uint32 `json:"open" doc:"open incidents"`
 	Behind  uint64 `json:"behind" doc:"entries behind its cell's record"`

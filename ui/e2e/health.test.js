@@ -83,6 +83,19 @@ async function setUpLine(page) {
   assert.match(county.command(['status']), /(works|正常) +30 +300/);
 }
 
+/** The admin looks for the boxes that use the most. The one that has fallen silent keeps its figure. */
+async function sortByTraffic(page) {
+  await page.getByLabel('只看').selectOption('heavy');
+  await page.getByText('只算站点之间的流量').waitFor();
+  const [box, post] = await page.getByRole('article').allInnerTexts();
+  assert.match(box, /^辛屯村站[^]*本月站间流量\s*(不到 )?\d+ MB/);
+  assert.match(post, /^韩村镇派出所[^]*本月站间流量/);
+  await shot(page, 'traffic-phone');
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await shot(page, 'traffic');
+  await page.setViewportSize({ width: 390, height: 844 });
+}
+
 test('the stations page follows a box by itself', async () => {
   const [page, kiosk] = [await device(browser, { viewport: { width: 1280, height: 800 } }, failures), await device(browser, {}, failures)];
   page.on('pageerror', (e) => failures.push(String(e)));
@@ -108,6 +121,7 @@ test('the stations page follows a box by itself', async () => {
   assert.ok((await stations.first().boundingBox()).y < 844 / 2, 'the controls leave half of the screen to the stations');
   await page.getByLabel('只看').selectOption('planned');
   assert.equal(await stations.count(), 3);
+  await sortByTraffic(page);
 
   await page.getByLabel('只看').selectOption('silent');
   await click('地图');

@@ -25,7 +25,7 @@ type entry struct {
 	Via      []alerts.StationID `cbor:"3,keyasint,omitempty"`
 	Report   *report            `cbor:"4,keyasint,omitempty"` // replaced, never changed
 	Reported int64              `cbor:"5,keyasint,omitempty"` // Unix time by the county's clock
-	// HadKiosk is kept here because a box writes nothing: after a power cut it cannot know that its kiosk is missing.
+	// HadKiosk is kept here because a box does not save it: after a power cut it cannot know that its kiosk is missing.
 	HadKiosk bool `cbor:"6,keyasint,omitempty"`
 
 	alive          bool

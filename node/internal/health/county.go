@@ -97,7 +97,7 @@ func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry, n
 		row.LastContact, row.Reach, row.Via = stamp(e.Contact), reachOf(e.Reach), e.Via
 	}
 	if e != nil && e.Report != nil {
-		figures := e.Report.figures()
+		figures := e.Report.figures(now)
 		row.Report, row.ReportedAt, row.OperatorTexts = &figures, stamp(e.Reported), e.Report.operatorTexts()
 		current := state == api.StationUp && now.Sub(time.Unix(e.Reported, 0)) < reportCounts
 		if current {

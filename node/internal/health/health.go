@@ -1,6 +1,6 @@
 // Package health tells the county's offices how each station is. Every station sends a small report over the mesh when something
 // changes, and every few minutes; posts and centres keep the latest one, and join it with what gossip says. It only observes:
-// it makes no event, and no alarm depends on it. Only posts and centres write to disk.
+// it makes no event, and no alarm depends on it. A box saves only its own traffic of the month.
 //
 // The rule not to break: a report counts only for the station whose certificate it came under, is bounded before it is kept,
 // and goes only to stations whose certificate says that they are a post or centre.
@@ -33,7 +33,9 @@ type Peer interface {
 	IsRevoked(alerts.StationID) bool
 	HandleTopic(topic string, h cluster.TopicHandler)
 	Cast(priority alerts.Priority, topic string, body []byte, to ...alerts.StationID)
+	Traffic() map[string]trust.Flow
 	Now() time.Time
+	KnownTime() (time.Time, bool)
 	Skew() time.Duration
 	TimeDispute() (time.Time, bool)
 	Disk() (disk.Space, error)
@@ -71,6 +73,7 @@ type Watcher struct {
 	mu        sync.Mutex
 	leaderAt  time.Time // when its cell last had a leader in reach
 	outbox    outbox
+	traffic   traffic
 	known     map[alerts.StationID]*entry
 	cutOff    bool
 	blindAt   time.Time // when this station started, or was last cut off
@@ -85,6 +88,7 @@ func New(cfg Config) *Watcher {
 		cfg: cfg, log: cfg.Monitor.Log().Named("health"), known: map[alerts.StationID]*entry{},
 		outbox: outbox{asked: map[alerts.StationID]time.Time{}}, leaderAt: time.Now(), blindAt: time.Now(),
 	}
+	w.loadTraffic()
 	if w.collects() {
 		w.load()
 		cfg.Peer.HandleTopic(reportTopic, w.receiveReport)
@@ -101,6 +105,7 @@ func (w *Watcher) Start() {
 	var ctx context.Context
 	ctx, w.stop = context.WithCancel(context.Background())
 	w.goroutine.Go(func() { every(ctx, tickEvery, w.tick) })
+	w.goroutine.Go(func() { w.keepTrafficSaved(ctx) })
 	if w.collects() {
 		w.goroutine.Go(func() { w.keepSaved(ctx) }) // on its own: a disk that hangs must still be reported
 	}

@@ -26,6 +26,8 @@ var gauges = map[string]struct {
 	"disk_level":                    {"Its hive_disk_level.", nil},
 	"clock_skew_seconds":            {"How far its clock is from what the stations agree on.", nil},
 	"certificate_not_after_seconds": {"When the first of its certificates ends, as Unix time.", nil},
+	"traffic_this_month_bytes":      {"Its traffic with other stations in this calendar month, headers included; absent if it reports none.", nil},
+	"traffic_last_month_bytes":      {"The same for the month before.", nil},
 	"modem_works":                   {"1 if its modem works, 0 if it fails; absent without one.", nil},
 	"loudspeaker_works":             {"1 if its loudspeaker works, 0 if it fails; absent without one.", nil},
 	"line_works":                    {"1 if its telephone line works, 0 if it fails or lacks phrases; absent without one.", nil},
@@ -101,6 +103,11 @@ func reportSamples(r api.StationReport, sample func(name string, value float64, 
 	sample("clock_skew_seconds", float64(r.ClockSkew))
 	if r.CertificateUntil != nil {
 		sample("certificate_not_after_seconds", float64(time.Time(*r.CertificateUntil).Unix()))
+	}
+	for name, bytes := range map[string]uint64{"traffic_this_month_bytes": r.TrafficThisMonth, "traffic_last_month_bytes": r.TrafficLastMonth} {
+		if bytes > 0 {
+			sample(name, float64(bytes))
+		}
 	}
 	states := map[string]string{"modem_works": r.Modem, "loudspeaker_works": r.Loudspeaker}
 	if r.Line != nil {

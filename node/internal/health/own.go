@@ -44,7 +44,7 @@ func kioskDown() monitor.Trouble {
 // Own returns this station's report and the troubles of all its parts.
 func (w *Watcher) Own() (api.StationReport, []api.Trouble) {
 	r := w.ownReport()
-	return r.figures(), r.troubles()
+	return r.figures(w.cfg.Peer.Now()), r.troubles()
 }
 
 func (w *Watcher) ownReport() report {
@@ -56,7 +56,7 @@ func (w *Watcher) ownReport() report {
 	r := report{
 		Version: w.cfg.Version, DiskLevel: string(cmp.Or(space.Level, disk.Roomy)), DiskFree: space.Free, ClockSkew: int64(peer.Skew() / time.Second),
 		Kiosk: w.kiosk.state(), Screens: uint32(w.cfg.Screens()), Open: uint32(w.cfg.OpenIncidents()), Behind: record.Lag,
-		Pending: uint32(pending), Memory: memory[0].Value.Uint64(),
+		Pending: uint32(pending), Memory: memory[0].Value.Uint64(), Traffic: w.countTraffic().Months,
 	}
 	if w.cfg.NoKiosk {
 		r.Kiosk = api.KioskOff

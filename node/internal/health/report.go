@@ -50,6 +50,7 @@ type report struct {
 	ModemSpeaks      *bool         `cbor:"17,keyasint,omitempty"`
 	Texts            []textForm    `cbor:"18,keyasint,omitempty"`
 	Line             *lineForm     `cbor:"19,keyasint,omitempty"` // not saved
+	Traffic          monthTotals   `cbor:"20,keyasint,omitempty"`
 }
 
 type lineForm struct {
@@ -109,6 +110,7 @@ func (r report) bounded() report {
 		texts = append(texts, textForm{plain(t.From, maxSenderChars), plain(t.Text, operatortexts.MaxChars), min(max(t.At, 0), lastDate)})
 	}
 	r.Texts = texts
+	r.Traffic = r.Traffic.bounded()
 	return r
 }
 
@@ -151,12 +153,13 @@ func (r report) gist() string {
 	return strings.Join(parts, "\n")
 }
 
-func (r report) figures() api.StationReport {
+// figures counts the months from now: the report may be from an earlier one.
+func (r report) figures(now time.Time) api.StationReport {
 	return api.StationReport{
 		Version: r.Version, DiskLevel: r.DiskLevel, DiskFree: r.DiskFree, ClockSkew: r.ClockSkew, CertificateUntil: stamp(r.CertificateUntil),
 		Modem: r.Modem, Loudspeaker: r.Loudspeaker, Kiosk: r.Kiosk, BacksUp: r.BacksUp, LastBackup: stamp(r.LastBackup),
 		Screens: r.Screens, Open: r.Open, Behind: r.Behind, Pending: r.Pending, Memory: r.Memory, ModemSpeaks: r.ModemSpeaks,
-		Line: (*api.LineReport)(r.Line),
+		Line: (*api.LineReport)(r.Line), TrafficThisMonth: r.Traffic.of(monthOf(now)), TrafficLastMonth: r.Traffic.of(monthOf(now) - 1),
 	}
 }
 

@@ -71,6 +71,9 @@ type station struct {
 	skew     time.Duration
 	space    disk.Space
 	leader   alerts.StationID
+	bytes    uint64        // over its port
+	guess    time.Time     // its time while none is known
+	ahead    time.Duration // of the known time
 }
 
 func (c *county) start(id alerts.StationID, dir string) *station {
@@ -125,6 +128,17 @@ func (s *station) Disk() (disk.Space, error)                        { return s.s
 func (s *station) OwnCell() alerts.CellID                           { return "cell" }
 func (s *station) Status(alerts.CellID) (record.Status, int) {
 	return record.Status{Leader: s.leader}, 0
+}
+
+func (s *station) Traffic() map[string]trust.Flow {
+	return map[string]trust.Flow{trust.ProtoMesh: {In: s.bytes / 2}, trust.ProtoSync: {Out: s.bytes - s.bytes/2}}
+}
+
+func (s *station) KnownTime() (time.Time, bool) {
+	if !s.guess.IsZero() {
+		return s.guess, false
+	}
+	return time.Now().Add(s.ahead), true
 }
 
 func (s *station) row(of alerts.StationID) api.StationHealth {

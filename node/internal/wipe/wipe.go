@@ -26,7 +26,7 @@ var stationFiles = []string{
 	config.StationFile, config.CountyFile, config.RulesFile, config.CellFile, config.KeyringDir, config.CellsDir, config.PendingFile,
 	"access", "acme", "advertised.json", "attachments.db", "ballast", "bell.json", "control.json", "health.cbor", "incidents.cache", "inputs.json",
 	"map", "media", "operator.json", "packages", "peers", "people", "people-restored.json", "phrases", "reach.json", "rejoining.json",
-	"restored-files", "web.pem", "web-root",
+	"restored-files", "traffic.cbor", "web.pem", "web-root",
 }
 
 var (

@@ -3033,6 +3033,14 @@ export interface StationReport {
    */
   screens: number;
   /**
+   * the same for the month before
+   */
+  traffic_last_month?: number;
+  /**
+   * bytes to and from other stations in this calendar month, headers included; absent: it has reported none
+   */
+  traffic_this_month?: number;
+  /**
    * empty: the program was built without one
    */
   version: string;

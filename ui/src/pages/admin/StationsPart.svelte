@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import type { CountyHealth, StationHealth } from '../../lib/api/api';
   import type { Client } from '../../lib/api/client';
   import { County } from '../../lib/county/county.svelte';
@@ -9,7 +9,7 @@
   import { poll } from '../../lib/time/poll';
   import { say } from '../../words/words.svelte';
   import BoxDialog from './BoxDialog.svelte';
-  import { byPinyin, disputesTime, filters, inOrder, matches, type Tested } from './health';
+  import { byPinyin, disputesTime, filters, heaviestFirst, inOrder, matches, type Tested } from './health';
   import ModemDialog from './ModemDialog.svelte';
   import Paged from './Paged.svelte';
   import PairBox from './PairBox.svelte';
@@ -60,7 +60,11 @@
   const names = $derived(new Map(all.map((s) => [s.id, s.name])));
   const townships = $derived([...new Set(all.map((s) => s.township).filter(Boolean))].sort(byPinyin));
   const inTownship = $derived(all.filter((s) => !township || s.township === township));
-  const shown = $derived(inTownship.filter((s) => filters[only](s) && matches(s, search)));
+  const metered = $derived(only === 'heavy' ? all.filter(filters.heavy).length : 0);
+  /** Places by traffic. They do not follow each new figure, or the cards would move under the pointer. */
+  const places = $derived(new Map(metered ? untrack(() => heaviestFirst(all)).map((s, k) => [s.id, k]) : []));
+  const placeOf = (s: StationHealth): number => places.get(s.id) ?? 0;
+  const shown = $derived(inTownship.filter((s) => filters[only](s) && matches(s, search)).sort((a, b) => placeOf(a) - placeOf(b)));
   const unplaced = $derived(shown.filter((s) => !s.place).length);
   const tapped = $derived(shown.find((s) => s.id === selected) ?? shown.find(filters.trouble));
   const count = (f: keyof typeof filters): number => inTownship.filter(filters[f]).length;
@@ -127,7 +131,7 @@
       {#each townships as t (t)}<option value={t}>{t}</option>{/each}
     </select>
     <select aria-label={say('health.show')} bind:value={only}>
-      {#each ['all', 'trouble', 'silent', 'up', 'older', 'planned'] as const as f (f)}<option value={f}>{say(`health.show.${f}`)} ({count(f)})</option>{/each}
+      {#each ['all', 'trouble', 'silent', 'up', 'older', 'heavy', 'planned'] as const as f (f)}<option value={f}>{say(`health.show.${f}`)} ({count(f)})</option>{/each}
     </select>
     <button type="button" onclick={() => (onMap ? (onMap = false) : showMap())}>{say(onMap ? 'health.list' : 'health.map')}</button>
   </div>
@@ -147,6 +151,7 @@
       <span class="quiet lead">{say('health.lead')}</span>
     </p>
     {#if count('unknown') && !cutOff}<p class="notice">{say('health.meeting', { n: count('unknown') })}</p>{/if}
+    {#if only === 'heavy'}<p class="quiet">{say('health.traffic.hint')}</p>{/if}
     {#if onMap}
       <div class="mapped">
         <StationMap {county} stations={shown} selected={tapped?.id ?? ''} {choose} />

@@ -13,6 +13,7 @@ export const filters = {
   up: (s: StationHealth) => s.state === 'up',
   unknown: (s: StationHealth) => s.state === 'unknown',
   older: (s: StationHealth) => Boolean(s.older ?? s.outdated),
+  heavy: (s: StationHealth) => Boolean(s.report?.traffic_this_month ?? s.report?.traffic_last_month),
   planned: (s: StationHealth) => s.state === 'planned',
 };
 
@@ -24,6 +25,12 @@ export function inOrder(stations: StationHealth[]): StationHealth[] {
   const groups = [...new Set(stations.map(groupOf))];
   const rank = (s: StationHealth): number => groups.indexOf(groupOf(s));
   return [...stations].sort((a, b) => rank(a) - rank(b) || byPinyin(a.township, b.township) || byPinyin(a.name, b.name));
+}
+
+/** Sorts by this month's traffic, then by last month's. Posts and centres come last: they carry far more, and seldom by SIM card. */
+export function heaviestFirst(stations: StationHealth[]): StationHealth[] {
+  const more = (a: StationHealth, b: StationHealth, month: 'traffic_this_month' | 'traffic_last_month'): number => (b.report?.[month] ?? 0) - (a.report?.[month] ?? 0);
+  return [...stations].sort((a, b) => Number(isTrusted(a.kind)) - Number(isTrusted(b.kind)) || more(a, b, 'traffic_this_month') || more(a, b, 'traffic_last_month'));
 }
 
 /** Whether a station has every word of a search in its township, name, id or version. */
@@ -58,6 +65,11 @@ export function stepWords(seconds: number): string {
 }
 
 const sizeWords = (bytes: number): string => (bytes < 2 ** 30 ? `${Math.floor(bytes / 2 ** 20)} MB` : `${(bytes / 2 ** 30).toFixed(1)} GB`);
+
+function trafficWords(bytes: number | undefined): string {
+  if (!bytes) return '';
+  return bytes < 2 ** 20 ? say('health.traffic.little') : sizeWords(bytes);
+}
 
 function backupWords(r: StationReport): string {
   if (r.last_backup) return `${dayOf(r.last_backup)} ${hourOf(r.last_backup)}`;
@@ -109,6 +121,8 @@ function reportFacts(r: StationReport, troubles: StationHealth['troubles'], disp
     ['health.modem', modemWords(r)],
     ['health.loudspeaker', say(`health.device.${r.loudspeaker}`)],
     ['health.kiosk', say(`health.kiosk.${r.kiosk}`)],
+    ['health.traffic', trafficWords(r.traffic_this_month)],
+    ['health.traffic.last', trafficWords(r.traffic_last_month)],
     ...lineFacts(r, troubles),
   ];
 }
