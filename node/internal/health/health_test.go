@@ -41,6 +41,28 @@ func TestAnIdleBoxReportsRarelyAndToFewAndWritesNothing(t *testing.T) {
 	})
 }
 
+func TestASmallCountysOtherPostsHearOfFaultsAtOnceAndOtherwiseRarely(t *testing.T) {
+	inCounty(t, 3, func(t *testing.T, c *county) {
+		post, box := c.start("far-post", t.TempDir()), c.start("box-1", "")
+		c.run(time.Hour)
+		if near, far := c.reports["box-1 near-post"], c.reports["box-1 far-post"]; near != 13 || far != 4 {
+			t.Errorf("in an hour %d reports go to the township's post and %d to another, want 13 and 4", near, far)
+		}
+		box.skew = time.Hour
+		c.run(tickEvery)
+		post.shows("box-1 clock_wrong")
+		box.skew = 0
+		c.run(20 * time.Minute)
+
+		// A post that takes over as keeper needs current reports.
+		c.member("centre").Alive = false
+		c.run(tickEvery)
+		if age := time.Since(time.Time(*post.row(box.id).ReportedAt)); age > repeatEvery {
+			t.Errorf("the new keeper's report is %v old", age)
+		}
+	})
+}
+
 func TestAnotherPostGetsReportsWhileSomebodyLooks(t *testing.T) {
 	inCounty(t, 409, func(t *testing.T, c *county) {
 		post, box := c.start("far-post", t.TempDir()), c.start("box-1", "")

@@ -17,6 +17,9 @@ const (
 	// repeatEvery is how often an unchanged report is sent. It is shorter than the life of an unused stream, since a
 	// handshake costs as much as fifty reports.
 	repeatEvery = 5 * time.Minute
+	// repeatRarely is how often an unchanged report without troubles goes to an office that is not in charge of the station
+	// and has not asked. It is shorter than reportCounts.
+	repeatRarely = 25 * time.Minute
 	// confirmAfter is when a changed report is sent once more: a link that has just died swallows what is cast.
 	confirmAfter = 30 * time.Second
 	// askLasts is how long a post that has asked gets reports. It asks again after askAgain while somebody looks.
@@ -35,10 +38,11 @@ type outbox struct {
 }
 
 type delivery struct {
-	gist  string
-	pid   int       // of the receiver: it may have restarted
-	since time.Time // of the receiver's being alive
-	next  time.Time
+	gist      string
+	pid       int       // of the receiver: it may have restarted
+	since     time.Time // of the receiver's being alive
+	at        time.Time // of the last sending
+	confirmed bool
 }
 
 // offices returns the posts and centres among members that take reports. A stolen box can announce any kind, so the
@@ -81,7 +85,23 @@ func (w *Watcher) IsFirstKeeper() bool {
 // getsUnasked reports whether an office gets a station's reports without asking. In a big county these are offices to which
 // the station usually has a stream anyway.
 func getsUnasked(office, from gossip.Member, keepers []alerts.StationID, stations int) bool {
-	return stations <= smallCounty || slices.Contains(keepers, office.Station) || office.Township != "" && office.Township == from.Township
+	return stations <= smallCounty || inCharge(office, from, keepers)
+}
+
+// inCharge reports whether an office is a keeper, or in the station's township.
+func inCharge(office, of gossip.Member, keepers []alerts.StationID) bool {
+	return slices.Contains(keepers, office.Station) || office.Township != "" && office.Township == of.Township
+}
+
+// pause returns how long after its last sending an unchanged report is sent again.
+func (d delivery) pause(watched bool) time.Duration {
+	switch {
+	case !d.confirmed:
+		return confirmAfter
+	case watched:
+		return repeatEvery
+	}
+	return repeatRarely
 }
 
 // send casts this station's report to the offices that are due for it. members[0] is this station.
@@ -98,11 +118,12 @@ func (w *Watcher) send(members []gossip.Member) {
 			continue
 		}
 		d := w.outbox.sent[m.Station]
+		watched := asked || len(r.Troubles) > 0 || inCharge(m, members[0], all)
 		switch {
 		case d.gist != gist || d.pid != m.PID || !d.since.Equal(m.Since):
-			d, to = delivery{gist, m.PID, m.Since, now.Add(confirmAfter)}, append(to, m.Station)
-		case !now.Before(d.next):
-			d.next, to = now.Add(repeatEvery), append(to, m.Station)
+			d, to = delivery{gist, m.PID, m.Since, now, false}, append(to, m.Station)
+		case now.Sub(d.at) >= d.pause(watched):
+			d.at, d.confirmed, to = now, true, append(to, m.Station)
 		}
 		sent[m.Station] = d
 	}
