@@ -68,7 +68,7 @@ type Shown struct {
 
 	Proposal *ShownProposal `json:"proposal,omitempty" doc:"of a proposal, for its author and those who work on it"`
 
-	Earlier *ShownEarlier `json:"earlier,omitempty" doc:"with hive.v3 or Prefer: return=minimal only: timeline or thread begin with pages that are left out"`
+	Earlier *ShownEarlier `json:"earlier,omitempty" doc:"with hive.v3 and later or Prefer: return=minimal only: timeline or thread begin with pages that are left out"`
 
 	*ShownNext   // for one viewer; nil in the version shared by a class
 	*ShownFull   // for people with full access

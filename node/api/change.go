@@ -22,5 +22,6 @@ type Change struct {
 	Delivery      DeliveryStatus
 	Stations      bool // the list of stations changed
 	ConfigChanged bool // rules, territory or base map changed
+	Retired       bool // with Stations: this one was replaced or expelled, and its kiosk needs the list even if it is the same
 	Warnings      bool // a warning was sent, changed or ended
 }

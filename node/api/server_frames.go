@@ -53,7 +53,7 @@ type IncidentFrame struct {
 	Cursor   string        `json:"cursor,omitempty" doc:"store it, and send it as after in the next hello, at any station; absent if this station does not follow the cell"`
 }
 
-// PatchFrame stands for an IncidentFrame with subprotocol hive.v3. It builds on the incident as the frames of the same
+// PatchFrame stands for an IncidentFrame from subprotocol hive.v3 on. It builds on the incident as the frames of the same
 // connection have left it.
 type PatchFrame struct {
 	Type     string          `json:"type" enum:"patch"`
@@ -148,6 +148,12 @@ type PositionView struct {
 type StationsFrame struct {
 	Type     string        `json:"type" enum:"stations"`
 	Stations []StationView `json:"stations"`
+}
+
+// StationsPatchFrame stands for a StationsFrame with subprotocol hive.v4.
+type StationsPatchFrame struct {
+	Type  string      `json:"type" enum:"stations_patch"`
+	Patch []PatchStep `json:"patch" doc:"a JSON Patch (RFC 6902) for the stations frame, as the frames of this connection have left it"`
 }
 
 // BoardFrame is the whole unit board. It is sent to dispatchers when the board changes.

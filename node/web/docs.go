@@ -38,7 +38,7 @@ func serverFrames() []frameDoc {
 		{"alarm", "Sound an alarm now. Sent once per device and wave, before the incident itself.", api.AlarmFrame{}},
 		{"stood_down", "Stop the alarm: the incident ended for this person. After the receipt `released` the device may forget the wave.", api.StoodDownFrame{}},
 		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record.", api.IncidentFrame{}},
-		{"patch", "With hive.v3, instead of an incident frame: what has changed since the last incident or patch frame of that incident on this connection.", api.PatchFrame{}},
+		{"patch", "From hive.v3 on, instead of an incident frame: what has changed since the last incident or patch frame of that incident on this connection.", api.PatchFrame{}},
 		{"withdrawn", "This person may no longer see the incident: remove all that is held of it. For pages that were sent it, or named it in hello.", api.WithdrawnFrame{}},
 		{"kept", "How an event that you added is stored now: at this station, at n others, recorded.", api.KeptFrame{}},
 		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", api.ReceiptsFrame{}},
@@ -49,6 +49,7 @@ func serverFrames() []frameDoc {
 		{"papers", "Rules, territory or base map changed: load them again.", api.ConfigFrame{}},
 		{"warnings", "A warning was sent, changed or ended: ask GET /v1/warnings.", api.WarningsFrame{}},
 		{"stations", "The list of stations changed: where to connect if this one fails.", api.StationsFrame{}},
+		{"stations_patch", "With hive.v4, instead of a stations frame: what has changed since the last stations or stations_patch frame on this connection.", api.StationsPatchFrame{}},
 		{"new_device", "Another device was let in as this person within 30 days, and has signed in at this station. For the person's earlier devices; repeated after every hello.", api.NewDeviceFrame{}},
 		{"error", "A frame was invalid, or history is incomplete. The connection stays open.", api.ErrorFrame{}},
 		{"pong", "Answers ping.", api.PongFrame{}},
@@ -59,7 +60,8 @@ const liveDoc = "Websocket at /v1/live, subprotocol hive.v1. Every frame is one 
 	"With subprotocol hive.v2 an alarm may contain the frame of its incident, as `state`; all else is the same. " +
 	"Subprotocol hive.v3 adds two things. An incident that the connection has sent may change by patch frames; keep it for them, " +
 	"and connect again if one does not fit. And a long `timeline` or `thread` has only its newest 20 to 39 lines: " +
-	"`earlier` stands for the others, which GET /v1/incidents/{id}/earlier returns. Offer all subprotocols that you speak; older stations choose an older one. " +
+	"`earlier` stands for the others, which GET /v1/incidents/{id}/earlier returns. " +
+	"With subprotocol hive.v4 the list of stations may change by stations_patch frames in the same way. Offer all subprotocols that you speak; older stations choose an older one. " +
 	"The client sends hello first; the token is part of it, or of the upgrade request as bearer token or cookie. " +
 	"The server pings every 10 seconds and drops a connection that was silent for 25. " +
 	"Store the cursor of the last incident frame of each cell and the alarms that the device has heard, and send both in the next hello, " +

@@ -140,12 +140,14 @@ func TestEveryFrameIsDescribed(t *testing.T) {
 		v.ports["xinzhuang"].server.enrolment.cards.noteDevice(access.Card{Person: "worker", Device: "new", Issued: time.Now().UnixMilli()}, "手机")
 		sealed := v.raise("xinzhuang", v.signIn("xinzhuang", "villager"), `{"category":"domestic_violence","place":{"lon":116.5,"lat":39.32}}`)
 		outdated := v.connect("xinzhuang", "volunteer", "d3", `"shows":["`+string(sealed.Incident)+`"]`)
-		patched := v.dial("hancun-post", nil, "hive.v3")
+		patched := v.dial("hancun-post", nil, "hive.v4")
 		patched.say(`{"type":"hello","device":"x2","token":"` + v.signIn("hancun-post", "dispatcher") + `"}`)
 		for range 3 {
 			synctest.Wait()
 			v.put(alerts.Event{Station: "hancun-post", Incident: taken.Incident, Actor: "dispatcher", Body: &alerts.Note{Words: "x"}})
 		}
+		v.renameStation("xinzhuang")
+		v.renameStation("xinzhuang") // the first change sends the whole list
 		sleepTicks()
 		seen := map[string]bool{}
 		for _, raw := range strings.Split(p.everything()+"\n"+carded.everything()+"\n"+outdated.everything()+"\n"+patched.everything(), "\n") {

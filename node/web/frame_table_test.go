@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 
@@ -30,7 +31,7 @@ func frameTable() map[string]frameRow {
 		"receipt":  both(persons),                       // for an alarm that was received
 
 		// Sent by the server.
-		"welcome": all, "stations": all, "papers": all, "warnings": all, "error": all, "pong": all,
+		"welcome": all, "stations": all, "stations_patch": all, "papers": all, "warnings": all, "error": all, "pong": all,
 		"alarm": both(persons), "stood_down": both(persons),
 		"incident":  {called + " auditor admin", called + " admin"},
 		"patch":     {called + " auditor admin", called + " admin"},
@@ -79,7 +80,7 @@ func (v *town) framesByRole() map[string]roleSet {
 	for _, r := range append([]alerts.Role{resident, alerts.KioskRole}, personRoles...) {
 		links[r] = v.dial("hancun-post", nil)
 		links[r].say(fmt.Sprintf(`{"type":"hello","token":%q,"device":"d","position":{"lon":116.5,"lat":39.32}}`, v.roleToken(r)))
-		patched[r] = v.dial("hancun-post", nil, "hive.v3")
+		patched[r] = v.dial("hancun-post", nil, "hive.v4")
 		patched[r].say(fmt.Sprintf(`{"type":"hello","token":%q,"device":"e"}`, v.roleToken(r)))
 	}
 	synctest.Wait() // everybody is there before the alarm
@@ -112,11 +113,12 @@ func (v *town) framesByRole() map[string]roleSet {
 	synctest.Wait()
 	v.record()
 	v.tellStations()
+	v.renameStation("xinzhuang")
 	sleepTicks()
 	for r, p := range links {
 		p.say(`{"type":"nonsense"}`)
 		for _, d := range serverFrames() {
-			if len(p.got(d.name)) > 0 || d.name == "patch" && len(patched[r].got(d.name)) > 0 {
+			if len(p.got(d.name)) > 0 || strings.HasSuffix(d.name, "patch") && len(patched[r].got(d.name)) > 0 {
 				out[d.name] += " " + roleSet(r)
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/uuid"
@@ -442,4 +443,17 @@ func (c *county) tellStations() {
 	c.tell(api.Change{Stations: true})
 	c.tell(api.Change{ConfigChanged: true})
 	c.tell(api.Change{Warnings: true})
+}
+
+// renameStation changes the list of stations, after the changes before it were sent.
+func (c *county) renameStation(id alerts.StationID) {
+	synctest.Wait()
+	c.infoMu.Lock()
+	for _, s := range c.stations {
+		if s.info.ID == id {
+			s.info.Name += "新"
+		}
+	}
+	c.infoMu.Unlock()
+	c.tellStations()
 }

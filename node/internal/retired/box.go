@@ -47,7 +47,7 @@ func (b *Box) Await(ctx context.Context) error {
 		if reason := b.revocation().Reason; reason != known {
 			known, pause, due = reason, lookEvery, time.Now()
 			b.show(nil)
-			b.View.QueueChange(api.Change{Stations: true}) // the kiosk answers that with a heartbeat
+			b.View.QueueChange(api.Change{Stations: true, Retired: true}) // the kiosk answers that with a heartbeat
 		}
 		if known == 0 && !b.cutOff() {
 			pause, due = askFirst, time.Now().Add(askFirst)

@@ -71,7 +71,7 @@ func priorityOf(kind string) alerts.Priority {
 		return alerts.PriorityAlarm
 	case "positions", "board":
 		return alerts.PriorityPosition
-	case "receipts", "roll", "stations":
+	case "receipts", "roll", "stations", "stations_patch":
 		return alerts.PriorityStatistic
 	}
 	return alerts.PriorityDecision

@@ -28,6 +28,8 @@ const (
 	joinedSubprotocol = "hive.v2"
 	// patchSubprotocol adds to that: an incident's changes come as patches, and its long lists in pages.
 	patchSubprotocol = "hive.v3"
+	// stationsSubprotocol adds to that: changes of the list of stations come as patches.
+	stationsSubprotocol = "hive.v4"
 	// helloWait is how long a websocket may stay open without a hello.
 	helloWait = 5 * time.Second
 	// maxHello is the size limit of a hello: a thousand heard waves of about 80 bytes, and a reserve.
@@ -49,7 +51,7 @@ const (
 // Upgrade makes a request a websocket. token is the session of the request, which the hello may replace. The caller has
 // checked the origin.
 func (h *Hub) Upgrade(w http.ResponseWriter, r *http.Request, token string) {
-	known := []string{patchSubprotocol, joinedSubprotocol, Subprotocol} // the preferred one first
+	known := []string{stationsSubprotocol, patchSubprotocol, joinedSubprotocol, Subprotocol} // the preferred one first
 	if asked := websocket.Subprotocols(r); len(asked) > 0 && !slices.ContainsFunc(asked, func(p string) bool { return slices.Contains(known, p) }) {
 		p := api.NewProblem(http.StatusBadRequest, "subprotocol", "none of the offered subprotocols is supported", "offer hive.v1").At("header.Sec-WebSocket-Protocol")
 		p.Known = known
@@ -74,7 +76,8 @@ func (h *Hub) Upgrade(w http.ResponseWriter, r *http.Request, token string) {
 
 // open starts the reader of a new socket. The request's goroutine, whose stack and buffers are large, ends after it.
 func (h *Hub) open(ws *websocket.Conn, token string) {
-	s := &socket{hub: h, ws: ws, conn: ws.NetConn(), patches: ws.Subprotocol() == patchSubprotocol, slot: -1}
+	s := &socket{hub: h, ws: ws, conn: ws.NetConn(), patchesStations: ws.Subprotocol() == stationsSubprotocol, slot: -1}
+	s.patches = s.patchesStations || ws.Subprotocol() == patchSubprotocol
 	s.joins = s.patches || ws.Subprotocol() == joinedSubprotocol
 	if c, ok := s.conn.(syscall.Conn); ok {
 		s.raw, _ = c.SyscallConn()

@@ -75,6 +75,7 @@ type Hub struct {
 	sharers        map[alerts.PersonID]bool // whose positions were shared at this station, and whether on duty
 	crowds         map[alerts.IncidentID]*crowd
 	board          board
+	stations       stationList                            // as it was sent last
 	openIncidents  map[alerts.IncidentID]*alerts.Incident // latest view of every open incident
 	shown          shownTo
 	held           heldBy
@@ -249,23 +250,11 @@ func (h *Hub) handleChangeLocked(c change) {
 	case c.ConfigChanged:
 		h.sendConfigLocked()
 	case c.Stations:
+		if c.Retired {
+			h.stations = stationList{}
+		}
 		h.resolveHomesLocked()
 		h.sendStationsLocked()
-	}
-}
-
-func (h *Hub) sendStationsLocked() {
-	if len(h.sockets) == 0 {
-		return
-	}
-	f := api.StationsFrame{Type: "stations"}
-	for _, i := range h.county.Stations() {
-		f.Stations = append(f.Stations, disclose.StationView(i, h.clock))
-	}
-	it := newItem("stations", f)
-	it.f.topic = "stations"
-	for _, s := range h.sockets {
-		s.push(it)
 	}
 }
 

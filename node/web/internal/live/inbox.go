@@ -115,6 +115,8 @@ func (b *inbox) put(c api.Change) {
 		b.others.put("w", change{Change: c})
 	case c.ConfigChanged:
 		b.others.put("p", change{Change: c})
+	case c.Retired: // no other change of stations may replace it
+		b.counts.put("x", change{Change: c})
 	case c.Stations:
 		b.counts.put("s", change{Change: c})
 	}

@@ -41,8 +41,9 @@ type socket struct {
 	conn net.Conn        // for writing only
 	raw  syscall.RawConn // for writes that do not block; nil if unsupported, as in memory
 
-	joins   bool // speaks joinedSubprotocol or a later one
-	patches bool // speaks patchSubprotocol
+	joins           bool // speaks joinedSubprotocol or a later one
+	patches         bool // speaks patchSubprotocol or a later one
+	patchesStations bool // speaks stationsSubprotocol
 
 	// Set at hello, under Hub.mu.
 	slot            int // index in Hub.sockets; -1 before hello and after detach
@@ -66,6 +67,7 @@ type socket struct {
 	watches         bool                              // is sent positions and the unit board
 	missedPositions bool                              // the next positions frame must be complete
 	needsBoard      bool                              // the unit board has not been sent
+	hasStations     bool                              // was sent Hub.stations, which the next patch builds on
 	limited         *limitedWatch                     // set while an area limits what it is sent of positions and the unit board
 	colleagues      map[alerts.PersonID]sentPosition  // whom its map shows, unless it watches
 	frameBucket     session.Bucket                    // this and the next four belong to the reader
@@ -149,7 +151,7 @@ func (s *socket) reserve(frames int) {
 }
 
 // coalesceLocked drops frames that later ones in the queue replace. The later ones keep their place, so that no cursor
-// overtakes the incidents before it. A patch that loses what it builds on becomes the whole incident.
+// overtakes the incidents before it. A patch that loses what it builds on becomes the whole incident or list.
 func (s *socket) coalesceLocked() {
 	last, replaces := map[string]int{}, map[string]bool{}
 	for n, it := range s.queue {

@@ -33,6 +33,7 @@ type stubStation struct {
 	pending   []alerts.Event
 	views     map[alerts.IncidentID]*alerts.Incident
 	positions []api.Position
+	others    []api.StationInfo
 	watcher   func(api.Change)
 }
 
@@ -153,6 +154,12 @@ func (*stubStation) Self() api.StationInfo {
 	return api.StationInfo{ID: "xinzhuang", Kind: alerts.Village, Cell: testCell, Place: &village, Self: true}
 }
 
+func (s *stubStation) Stations() []api.StationInfo {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return append([]api.StationInfo{s.Self()}, s.others...)
+}
+
 func (*stubStation) Person(id alerts.PersonID) (alerts.Person, bool) {
 	return alerts.Person{ID: id, Roles: []alerts.Role{alerts.Volunteer}, Home: "xinzhuang"}, true
 }
@@ -168,7 +175,6 @@ func (*stubStation) ConfigText(alerts.Kind) ([]byte, alerts.ConfigVersion) {
 func (s *stubStation) Rules() *alerts.Rules                         { return s.rules }
 func (s *stubStation) Router() *roads.Router                        { return s.router }
 func (s *stubStation) Positions() []api.Position                    { return s.positions }
-func (s *stubStation) Stations() []api.StationInfo                  { return []api.StationInfo{s.Self()} }
 func (*stubStation) Cells() []alerts.CellID                         { return []alerts.CellID{testCell} }
 func (*stubStation) PlaceOf(alerts.StationID) *alerts.Point         { return &village }
 func (*stubStation) Sign(payload []byte) (string, error)            { return string(payload), nil }

@@ -1037,6 +1037,7 @@ export type ServerFrame =
   | ConfigFrame
   | WarningsFrame
   | StationsFrame
+  | StationsPatchFrame
   | NewDeviceFrame
   | ErrorFrame
   | PongFrame;
@@ -7636,6 +7637,13 @@ export interface StationView {
    * address of its pages and API
    */
   url: string;
+}
+export interface StationsPatchFrame {
+  /**
+   * a JSON Patch (RFC 6902) for the stations frame, as the frames of this connection have left it
+   */
+  patch: PatchStep[];
+  type: 'stations_patch';
 }
 export interface SetBellRequest {
   /**
