@@ -191,12 +191,19 @@ inSmallCounty((seats) => {
     }
   });
 
-  it('a kiosk says when its station reaches no other', async () => {
-    const kiosk = await seats.kiosk();
+  it('a kiosk says when its station reaches no other, until one is back', async () => {
+    const kiosk = await seats.page(wide);
+    const types = new Set();
+    kiosk.on('websocket', (socket) => socket.on('framereceived', ({ payload }) => types.add(JSON.parse(payload).type)));
+    await kiosk.goto(seats.county.kiosk('xinzhuang'));
     await kiosk.getByText('已连接', { exact: true }).waitFor();
     await kiosk.getByRole('heading', { level: 1 }).click();
     await seats.county.kill('hancun-post');
     await kiosk.getByText('现在连不上派出所，只能叫到村里人').waitFor();
     await shot(kiosk, 'awake-alone');
+    await kiosk.route('**/v1/stations', (request) => request.abort()); // only a frame can say that the post is back
+    await seats.county.begin('hancun-post');
+    await kiosk.getByText('现在连不上派出所，只能叫到村里人').waitFor({ state: 'detached' });
+    assert.ok(types.has('stations_patch'), [...types].join());
   });
 });

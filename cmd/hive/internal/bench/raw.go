@@ -27,7 +27,7 @@ const (
 	echoSize           = 64
 	maxRawMessages     = 64 // messages in one request
 	liveSubprotocol    = "hive.v1"
-	screenSubprotocols = "hive.v3, hive.v2, " + liveSubprotocol // what the screens offer
+	screenSubprotocols = "hive.v4, hive.v3, hive.v2, " + liveSubprotocol // what the screens offer
 )
 
 // ServeRaw is the raw limit as a process of its own: an echo server, and a websocket server on gorilla alone. It prints

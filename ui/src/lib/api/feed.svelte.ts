@@ -13,10 +13,10 @@ export const connectTimeout = 5_000;
 export const homeCheckEvery = 30_000;
 
 /**
- * With hive.v2 an alarm may contain its incident's frame; hive.v3 adds patches and pages. A station with an earlier program
- * chooses an earlier one.
+ * With hive.v2 an alarm may contain its incident's frame; hive.v3 adds patches and pages, and hive.v4 patches of the list of
+ * stations. A station with an earlier program chooses an earlier one.
  */
-const subprotocols = ['hive.v3', 'hive.v2', 'hive.v1'];
+const subprotocols = ['hive.v4', 'hive.v3', 'hive.v2', 'hive.v1'];
 
 /** The station's websocket close codes. */
 export const closed = {
@@ -194,7 +194,7 @@ export class Feed {
     this.lastMessageAt = Date.now();
     for (const part of unjoin(frame)) {
       const whole = bases.expand(part);
-      if (!whole) return this.#onLost(socket, 0); // the next connection begins with whole incidents
+      if (!whole) return this.#onLost(socket, 0); // the next connection begins with whole incidents and lists
       this.parts.onFrame(whole);
     }
   }

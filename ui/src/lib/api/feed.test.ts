@@ -96,7 +96,7 @@ describe('feed', () => {
     const { feed: f, frames } = feed();
     f.open();
     expect(last().url).toBe('ws://a/v1/live');
-    expect(last().protocols).toEqual(['hive.v3', 'hive.v2', 'hive.v1']);
+    expect(last().protocols).toEqual(['hive.v4', 'hive.v3', 'hive.v2', 'hive.v1']);
     last().open();
     expect(last().sent).toEqual([expect.objectContaining({ type: 'hello', after: { yongqing: '1.2' } })]);
     expect(f.state).toBe('connecting');
@@ -288,5 +288,53 @@ describe('feed', () => {
     last().onmessage?.({ data: '{"no":"type"}' });
     expect(frames).toHaveLength(1);
     expect(f.state).toBe('up');
+  });
+});
+
+describe('the list of stations', () => {
+  const list = (...stations: object[]): ServerFrame => ({ type: 'stations', stations }) as ServerFrame;
+  const patch = (...steps: object[]): ServerFrame => ({ type: 'stations_patch', patch: steps }) as ServerFrame;
+  const [a, b, c] = [{ id: 'a', alive: true }, { id: 'b', alive: true }, { id: 'c', alive: true }];
+  const goesDown = patch({ op: 'replace', path: '/stations/1/alive', value: false });
+
+  function connected(): ReturnType<typeof feed> {
+    const made = feed(['http://a', 'http://b']);
+    made.feed.open();
+    last().welcome();
+    return made;
+  }
+
+  it('is passed on whole when a station goes down, is added or is removed', () => {
+    const { frames } = connected();
+    last().say(list(a, c));
+    last().say(goesDown);
+    last().say(patch({ op: 'add', path: '/stations/1', value: b }));
+    last().say(patch({ op: 'remove', path: '/stations/2' }));
+    const down = { ...c, alive: false };
+    expect(frames.slice(1)).toEqual([list(a, c), list(a, down), list(a, b, down), list(a, b)]);
+  });
+
+  it('may come whole at any time, as from a station of an earlier release', () => {
+    const { frames } = connected();
+    for (const frame of [list(a, b), list(a, c), goesDown]) last().say(frame);
+    expect(frames.slice(1)).toEqual([list(a, b), list(a, c), list(a, { ...c, alive: false })]);
+  });
+
+  it('is not patched across connections', () => {
+    const { feed: f, frames } = connected();
+    last().say(list(a, b));
+    last().end(closed.goingDown);
+    vi.advanceTimersByTime(shortest);
+    last().welcome();
+    last().say(goesDown);
+    expect(frames.map((x) => x.type)).toEqual(['welcome', 'stations', 'welcome']);
+    expect(f.state).toBe('down');
+  });
+
+  it('ends the connection if a patch does not fit', () => {
+    const { feed: f } = connected();
+    last().say(list(a));
+    last().say(goesDown);
+    expect(f.state).toBe('down');
   });
 });

@@ -3,24 +3,29 @@ import type { ServerFrame, Shown } from './api';
 type Patch = Extract<ServerFrame, { type: 'patch' }>;
 type Step = Patch['patch'][number];
 
-/** Bases are the incidents as one connection has sent them, which its patch frames build on. */
+/** Bases are the incidents and the list of stations as one connection has sent them, which its patch frames build on. */
 export class Bases {
   readonly #incidents = new Map<string, Shown>();
+  #stations: ServerFrame | undefined;
 
-  /** The incident frame that a patch frame stands for, and any other frame as it is; undefined if the patch does not fit. */
+  /** The whole frame that a patch stands for, and any other frame as it is; undefined if the patch does not fit. */
   expand(frame: ServerFrame): ServerFrame | undefined {
+    if (frame.type === 'stations') this.#stations = frame;
+    if (frame.type === 'stations_patch') return (this.#stations = patched(this.#stations, frame.patch));
     if (frame.type === 'incident') this.#incidents.set(frame.incident.id, frame.incident);
     if (frame.type === 'withdrawn') this.#incidents.delete(frame.incident);
     if (frame.type !== 'patch') return frame;
     const { patch, ...rest } = frame;
-    const base = this.#incidents.get(frame.incident.id);
-    const changed = base && (patch.reduce<unknown>((v, step) => applied(v, keysOf(step.path), step), base) as Shown | undefined);
+    const changed = patched(this.#incidents.get(frame.incident.id), patch);
     if (!changed) return undefined;
     const incident = { ...(without(changed, 'waiting', 'caller', 'may', 'numbers') as Shown), ...frame.incident };
     this.#incidents.set(incident.id, incident);
     return { ...rest, type: 'incident', incident };
   }
 }
+
+const patched = <T>(base: T | undefined, patch: Step[]): T | undefined =>
+  base && (patch.reduce<unknown>((v, step) => applied(v, keysOf(step.path), step), base) as T | undefined);
 
 const without = (of: object, ...keys: string[]): object => Object.fromEntries(Object.entries(of).filter(([key]) => !keys.includes(key)));
 

@@ -127,6 +127,8 @@ export class County {
   #inherited = new Set<string>();
   /** For each request under way, what frames have said of incidents since it began; null: withdrawn. */
   readonly #overtaking = new Set<Map<string, Shown | null>>();
+  /** How many lists of stations have come by frame. */
+  #stationFrames = 0;
   /** Whether loadAhead has succeeded. */
   #ahead: Promise<boolean> | undefined;
   readonly #frames = new Batch<ServerFrame>((frame) => this.apply(frame));
@@ -195,6 +197,7 @@ export class County {
         void this.people.prepare([...frame.units.map((u) => u.person), ...frame.desks.flatMap((d) => [d.held?.by, d.incoming?.by, ...d.on.map((s) => s.person)])]);
         break;
       case 'stations':
+        this.#stationFrames++;
         if (frame.stations) this.#setStations(frame.stations);
         break;
       case 'roll':
@@ -233,8 +236,10 @@ export class County {
   }
 
   async loadStations(from: Getter): Promise<void> {
+    const before = this.#stationFrames;
     const { stations, planned = [] } = await from.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations');
-    this.#setStations(stations);
+    // A slow answer may be older than a frame, and no further frame comes until the next change.
+    if (before === this.#stationFrames) this.#setStations(stations);
     this.planned = planned;
     writeJSON(device, plannedKey, planned);
   }
