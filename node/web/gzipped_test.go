@@ -73,7 +73,9 @@ func TestTextIsCompressedForWhoAsks(t *testing.T) {
 
 func TestTheSmallestAcceptedFormIsServed(t *testing.T) {
 	script := bytes.Repeat([]byte("let a = 1;\n"), 500)
-	s := New(Config{Station: newCounty().at("xinzhuang"), UI: fstest.MapFS{
+	station := newCounty().at("xinzhuang")
+	station.info.Name = strings.Repeat("村", minGzipSize) // as long as the list of a real county
+	s := New(Config{Station: station, UI: fstest.MapFS{
 		"sw.js": {Data: script}, "sw.js.br": {Data: []byte("twin")}, "assets/alone-1.js": {Data: script},
 	}})
 	defer s.Close()
@@ -92,6 +94,7 @@ func TestTheSmallestAcceptedFormIsServed(t *testing.T) {
 		{"/assets/alone-1.js", "gzip, br", "gzip"},
 		{"/v1/rules", "gzip, br", "gzip"},
 		{"/v1/rules", "identity", ""},
+		{"/v1/stations", "gzip", "gzip"},
 	} {
 		if a := get(c.path, c.takes); a.Header().Get("Content-Encoding") != c.encoding || a.Code != http.StatusOK {
 			t.Errorf("%s for %q: %d %v", c.path, c.takes, a.Code, a.Header())

@@ -28,6 +28,7 @@ func newStationServer(p *parts) *stationServer {
 func (s *stationServer) routes(r *router) {
 	add(r, localOrSignedIn, get("/v1/mediators", mediatorsID, "List the mediators whom a reporter may choose here", "county"), s.mediators)
 	add(r, anyone, get("/v1/stations", "list-stations", "List all known stations", "county"), s.stations)
+	r.compressed["GET /v1/stations"] = true // every page loads it at each connection, and desks poll it
 	forPhones := get("/v1/stations/{station}/phones", "list-phone-stations", "List the stations that a station's report codes name", "county")
 	forPhones.Description = phoneStationsDoc
 	add(r, anyone, forPhones, s.listPhoneStations)

@@ -142,7 +142,7 @@ export class Desk {
     // A first visit has no buttons without the rules: they do not wait for the sign-in and the connection.
     if (this.page === 'report' && !this.county.categories.length) this.county.loadAhead(this.client);
     void this.outbox.restore();
-    const every = this.page === 'patrol' ? phoneStationsEvery : stationsEvery;
+    const every = this.page === 'patrol' || this.page === 'report' ? phoneStationsEvery : stationsEvery;
     this.#timers.push(setInterval(() => void this.county.loadStations(this.client).catch(() => undefined), every));
     if (this.page === 'patrol') this.#timers.push(setInterval(() => this.#loadBell(), stationsEvery));
     if (this.page !== 'dispatch') return;
