@@ -66,8 +66,8 @@ func (c county) print(w io.Writer, before county, width int) {
 	}
 	cut := fittedTable(w, rows, width)
 	fmt.Fprintln(w)
-	rows = [][]string{headings("站点,名称,需要处理,最近联系,版本,站点屏,连接方式,短信模块,大喇叭,剩余 MB,本月流量 MB,上月流量 MB,时钟误差,证书有效期至,页面,未结警情,落后,待记录,内存 MB",
-		"station,name,needs a look,last contact,version,kiosk,reached,modem,loudspeaker,free MB,MB this month,MB last month,clock,certificate until,screens,open incidents,behind,pending,memory MB")}
+	rows = [][]string{headings("站点,名称,需要处理,最近联系,版本,站点屏,连接方式,短信模块,大喇叭,剩余 MB,时钟误差,证书有效期至,页面,未结警情,落后,待记录,内存 MB,本月流量 MB,上月流量 MB",
+		"station,name,needs a look,last contact,version,kiosk,reached,modem,loudspeaker,free MB,clock,certificate until,screens,open incidents,behind,pending,memory MB,MB this month,MB last month")}
 	for _, s := range c.health.Stations {
 		rows = append(rows, stationRow(s, names))
 	}
@@ -211,9 +211,10 @@ func stationRow(s api.StationHealth, names map[alerts.StationID]string) []string
 		return append(row, "-", "-", reachWords(s, names))
 	}
 	return append(row, or(r.Version, say("未标明", "unknown")), stateWord(r.Kiosk), reachWords(s, names),
-		stateWord(r.Modem), stateWord(r.Loudspeaker), formatUint(r.DiskFree>>20), trafficMB(r.TrafficThisMonth), trafficMB(r.TrafficLastMonth),
+		stateWord(r.Modem), stateWord(r.Loudspeaker), formatUint(r.DiskFree>>20),
 		say("%d 秒", "%d s", r.ClockSkew), formatStamp(r.CertificateUntil, time.DateOnly),
-		fmt.Sprint(r.Screens), fmt.Sprint(r.Open), formatUint(r.Behind), fmt.Sprint(r.Pending), formatUint(r.Memory>>20))
+		fmt.Sprint(r.Screens), fmt.Sprint(r.Open), formatUint(r.Behind), fmt.Sprint(r.Pending), formatUint(r.Memory>>20),
+		trafficMB(r.TrafficThisMonth), trafficMB(r.TrafficLastMonth))
 }
 
 // trafficMB rounds up, and gives a dash for a station that has reported nothing.
