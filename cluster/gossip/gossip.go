@@ -61,7 +61,7 @@ type Gossip struct {
 	log             *zap.Logger
 	list            *memberlist.Memberlist
 	members         *members
-	digests         *digests
+	probes          *probes
 	transport       *transport
 	keyRotation     *keyRotation
 	keysChanged     chan struct{} // the gossip key may have changed
@@ -96,12 +96,13 @@ func Open(c Config) (*Gossip, error) {
 		self: c.Self, seeds: slices.Clone(c.Seeds), peersFile: c.PeersFile, log: c.Log, transport: t,
 		members: members, wantedHints: c.Hints, hints: c.Hints, hintsChanged: make(chan struct{}, 1), keysChanged: make(chan struct{}, 1), syncRevocations: c.SyncRevocations, joined: map[string]bool{},
 	}
-	g.digests = &digests{members: members, differing: make(chan alerts.StationID, 1)}
+	g.probes = &probes{g: g, metered: c.WAN, comparedAt: time.Now()}
 	g.hints.KeyGen, _, _ = c.GossipKeys.Latest()
+	g.ctx, g.cancel = context.WithCancel(context.Background())
 	if err := g.create(c, t); err != nil {
+		g.cancel()
 		return nil, errors.Join(err, t.Shutdown())
 	}
-	g.ctx, g.cancel = context.WithCancel(context.Background())
 	g.wg.Go(func() { g.members.run(g.ctx.Done()) })
 	g.wg.Go(g.rejoin)
 	g.wg.Go(g.callRoll)
@@ -128,9 +129,9 @@ func (g *Gossip) create(c Config, t *transport) error {
 	conf := memberlist.DefaultLANConfig()
 	if c.WAN {
 		conf = memberlist.DefaultWANConfig()
-		g.spareTraffic(conf)
+		conf.PushPullInterval = 0 // see probes
 	}
-	conf.Ping = g.digests
+	conf.Ping = g.probes
 	conf.EnableCompression = c.WAN // allocates tables of 70 KB for each packet, to save bandwidth that a LAN has
 	conf.Name, conf.Transport, conf.Keyring, conf.Logger = string(c.Self), t, g.keyRotation.keyring, logger(c.Log)
 	conf.BindPort, conf.AdvertisePort = stablePort, stablePort
@@ -250,8 +251,8 @@ func (g *Gossip) Leave(timeout time.Duration) error {
 	return g.list.Leave(timeout)
 }
 
-// Close stops gossip and saves the known peers. The port stays open. Some of memberlist's timers run for up to two more
-// minutes.
+// Close stops gossip and saves the known peers. The port stays open. Some of memberlist's timers run for a few more
+// seconds.
 func (g *Gossip) Close() error {
 	var err error
 	g.once.Do(func() {

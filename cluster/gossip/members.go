@@ -26,6 +26,9 @@ type Member struct {
 	digest [digestLength]byte
 }
 
+// isPresent reports whether both memberlist and the roll call take a member for alive.
+func (m Member) isPresent() bool { return m.listed && m.Alive }
+
 // members holds every station ever seen. memberlist calls its methods under its own lock, so they only note changes;
 // run passes them on.
 type members struct {

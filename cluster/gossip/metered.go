@@ -5,7 +5,7 @@ import (
 	"crypto/sha256"
 	"crypto/subtle"
 	"slices"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"github.com/hashicorp/memberlist"
@@ -13,38 +13,33 @@ import (
 	"hivemesh/alerts"
 )
 
-// On mixed links memberlist probes rarely, since the roll call finds the dead. It also exchanges no lists of members at fixed
-// times, which in a county of 400 would be most of a box's traffic. Instead the answer to each probe has a digest of the list.
+// On mixed links memberlist rests between its probes while the roll call misses nobody. It also exchanges no lists of members at
+// fixed times, which in a county of 400 would be most of a box's traffic. Instead the answer to a probe has a digest of the list.
 const (
-	meteredProbeEvery = time.Minute
-	digestLength      = 8 // bytes
-	// differencesInBigPool is how many answers in a row have to differ before lists are exchanged there. One may only mean that
+	probeRest    = time.Minute
+	digestLength = 8 // bytes
+	// differencesInBigPool is how many digests in a row have to differ before lists are exchanged there. One may only mean that
 	// news is on its way, or that the other station has missed some.
 	differencesInBigPool = 2
+	// A network that passes no packets brings neither digests nor news. Lists are then exchanged this often.
+	blindExchangeEvery, blindExchangeInBigPool = probeRest + 15*time.Second, 5 * time.Minute
 )
 
-// spareTraffic changes memberlist's configuration for mixed links, unless a known station has no roll call.
-func (g *Gossip) spareTraffic(conf *memberlist.Config) {
-	if slices.ContainsFunc(append(g.members.list(), Member{Hints: g.hints}), func(m Member) bool { return m.Reach == ReachUntold }) {
-		return
-	}
-	conf.ProbeInterval, conf.PushPullInterval = meteredProbeEvery, 0
-	conf.SuspicionMult, conf.AwarenessMaxMultiplier = 1, 1 // both count in probes
-	g.digests.compared = true
-}
+// probes implements memberlist.PingDelegate.
+type probes struct {
+	g       *Gossip
+	metered bool
 
-// digests implements memberlist.PingDelegate.
-type digests struct {
-	members     *members
-	compared    bool                  // memberlist exchanges no lists by itself
-	differences atomic.Int32          // answers in a row that had another digest
-	differing   chan alerts.StationID // a station to exchange lists with
+	mu          sync.Mutex
+	comparedAt  time.Time
+	differences int              // in a row
+	differing   alerts.StationID // whose digest differed last
 }
 
 // AckPayload implements memberlist.PingDelegate.
-func (d *digests) AckPayload() []byte {
+func (p *probes) AckPayload() []byte {
 	digest := make([]byte, digestLength)
-	for _, m := range d.members.list() {
+	for _, m := range p.g.members.list() {
 		if m.listed {
 			subtle.XORBytes(digest, digest, m.digest[:])
 		}
@@ -52,24 +47,62 @@ func (d *digests) AckPayload() []byte {
 	return digest
 }
 
-// NotifyPingComplete implements memberlist.PingDelegate. Stations of format 14 or below send no digest, and exchange lists by
-// themselves.
-func (d *digests) NotifyPingComplete(other *memberlist.Node, _ time.Duration, theirs []byte) {
-	if !d.compared || len(theirs) == 0 {
+// NotifyPingComplete implements memberlist.PingDelegate. memberlist holds no lock, and sends its next probe only after it.
+func (p *probes) NotifyPingComplete(other *memberlist.Node, _ time.Duration, digest []byte) {
+	if !p.metered {
 		return
 	}
-	if bytes.Equal(theirs, d.AckPayload()) {
-		d.differences.Store(0)
+	// Stations of format 14 or below send no digest, and exchange lists by themselves.
+	if len(digest) > 0 {
+		p.compare(alerts.StationID(other.Name), digest)
+	}
+	for until := time.Now().Add(probeRest); time.Now().Before(until) && !p.g.members.needProbes(); {
+		if !p.g.sleep(time.Second) {
+			return
+		}
+	}
+}
+
+// compare looks at one digest in each probeRest. While stations die, probes are frequent and lists differ anyway.
+func (p *probes) compare(with alerts.StationID, digest []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if time.Since(p.comparedAt) < probeRest {
 		return
 	}
-	if len(d.members.list()) > smallPool && d.differences.Add(1) < differencesInBigPool {
-		return
+	p.comparedAt, p.differences, p.differing = time.Now(), p.differences+1, with
+	if bytes.Equal(digest, p.AckPayload()) {
+		p.differences = 0
 	}
-	d.differences.Store(0)
-	select {
-	case d.differing <- alerts.StationID(other.Name):
-	default:
+}
+
+// listsDue reports whether lists have to be exchanged now, and with whom; empty: with anybody.
+func (p *probes) listsDue() (with alerts.StationID, due bool) {
+	differences, blind := 1, blindExchangeEvery
+	if len(p.g.members.list()) > smallPool {
+		differences, blind = differencesInBigPool, blindExchangeInBigPool
 	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case p.differences >= differences:
+		p.differences = 0
+		return p.differing, true
+	case p.metered && time.Since(p.comparedAt) >= blind:
+		p.comparedAt = time.Now()
+		return "", true
+	}
+	return "", false
+}
+
+// needProbes reports whether memberlist lists a station that is silent, or that has no roll call.
+func (m *members) needProbes() bool {
+	if slices.ContainsFunc(m.list(), func(x Member) bool { return x.listed && x.Reach == ReachUntold }) {
+		return true
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.roll.MissesListed()
 }
 
 // digestOf returns a member's part of the digest.

@@ -63,7 +63,7 @@ func (g *Gossip) pause() time.Duration {
 
 func (g *Gossip) isAlone() bool {
 	for _, m := range g.members.list() {
-		if m.listed && m.Alive && m.Station != g.self {
+		if m.isPresent() && m.Station != g.self {
 			return false
 		}
 	}
@@ -177,7 +177,7 @@ func (g *Gossip) missingPeers() (addrs []string) {
 		switch {
 		case m.Station == g.self:
 			alive[m.Mesh] = true
-		case m.listed && m.Alive:
+		case m.isPresent():
 			alone = false
 			alive[m.Mesh] = true
 		case m.Mesh != "":
@@ -212,29 +212,21 @@ func (g *Gossip) UnansweredSeeds() (seeds []string) {
 	return seeds
 }
 
-// peersToCompare returns live peers to exchange member lists with: one whose digest differs, or all after a recent change of members.
+// peersToCompare returns live peers to exchange member lists with, if the probes ask for that or members have changed lately.
 func (g *Gossip) peersToCompare() (addrs []string) {
-	select {
-	case id := <-g.digests.differing:
-		m, _ := g.Member(id)
-		return []string{trust.NamedAddr(id, m.Mesh)}
-	default:
-	}
 	all := g.members.list()
-	if len(all) > smallPool {
-		return nil
-	}
-	changed := false
+	with, due := g.probes.listsDue()
 	for _, m := range all {
 		if m.Station == g.self {
 			continue
 		}
-		changed = changed || !m.Since.IsZero() && time.Since(m.Since) < recentChange
-		if m.listed && m.Alive && m.Mesh != "" {
+		changed := !m.Since.IsZero() && time.Since(m.Since) < recentChange
+		due = due || changed && len(all) <= smallPool
+		if m.isPresent() && m.Mesh != "" && (with == "" || with == m.Station) {
 			addrs = append(addrs, string(m.Station)+"/"+m.Mesh)
 		}
 	}
-	if !changed {
+	if !due {
 		return nil
 	}
 	return addrs

@@ -164,6 +164,14 @@ func TestANetworkWithoutUDP(t *testing.T) {
 	onBothLinks(t, func(t *testing.T, m *mesh, mixed bool) {
 		m.noUDP = true
 		m.county(5, reached(gossip.ReachDirect, mixed))
+		time.Sleep(2 * time.Minute)
+		m.on[box(1)].SetMap(7)
+		time.Sleep(6 * time.Minute)
+		for s, g := range m.on {
+			if x, _ := g.Member(box(1)); x.Map != 7 {
+				t.Errorf("%s has not learned a new hint", s)
+			}
+		}
 		m.die(1)
 	})
 }

@@ -42,8 +42,11 @@ func (c *progressTracker) spaceHeartbeat(id raft.ServerID, req *raft.AppendEntri
 }
 
 // repeats reports whether a request only says what the pipeline's last one said, to a follower that needs no reminder.
+// Only requests of raft's timer count: during a transfer of leadership raft asks in a loop, which a full pipeline has to stop.
 func (p *pipeline) repeats(req *raft.AppendEntriesRequest) bool {
-	same := len(req.Entries) == 0 && req.LeaderCommitIndex == p.commit
+	byTimer := time.Since(p.askedAt) >= commitTimeout
+	p.askedAt = time.Now()
+	same := byTimer && len(req.Entries) == 0 && req.LeaderCommitIndex == p.commit
 	if !same || time.Since(p.usedAt) >= repeatCommitEvery || !p.tracker.metered(p.to) {
 		return false
 	}

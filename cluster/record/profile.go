@@ -16,6 +16,7 @@ const (
 )
 
 const (
+	commitTimeout = 50 * time.Millisecond
 	keepSnapshots = 2
 	poolSize      = 3
 	trailingLogs  = 20000 // a voter that was off for a night needs no snapshot
@@ -44,7 +45,7 @@ func (p Profile) raftConfig(self raft.ServerID) *raft.Config {
 	if p == Mixed {
 		c.HeartbeatTimeout, c.LeaderLeaseTimeout = time.Second, time.Second
 	}
-	c.CommitTimeout = 50 * time.Millisecond
+	c.CommitTimeout = commitTimeout
 	c.TrailingLogs = trailingLogs
 	c.ShutdownOnRemove = false
 	c.NoLegacyTelemetry = true

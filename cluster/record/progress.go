@@ -57,6 +57,7 @@ type pipeline struct {
 	to      raft.ServerID
 	commit  uint64    // of the last request
 	usedAt  time.Time // when that was sent
+	askedAt time.Time // when raft last wanted to send one
 }
 
 // AppendEntriesPipeline implements raft.Transport.

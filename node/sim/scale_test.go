@@ -44,7 +44,7 @@ const (
 	hearMost = 2 * time.Minute
 	idleFor  = time.Minute
 	// gossipQuiet is longer than memberlist's timers run after it was closed.
-	gossipQuiet  = 3 * time.Minute
+	gossipQuiet  = 30 * time.Second
 	scaleAlarms  = 20
 	scaleOffices = 4      // the first stations of a routed county: three posts and the county's office
 	nearMetres   = 3000.0 // second ring of an abduction

@@ -117,7 +117,12 @@ func (w *Watcher) noteContacts(others []gossip.Member) {
 			e.noKioskSince = time.Time{}
 			continue
 		}
-		e.Contact, e.Reach = now, m.Reach
+		// At first gossip takes the others' word for it, and they may not have noticed a death yet.
+		hearsay := time.Since(w.blindAt) < meetWithin && time.Since(m.Since) < meetWithin
+		if !hearsay || e.Contact == 0 {
+			e.Contact = now
+		}
+		e.Reach = m.Reach
 		if relays := via[m.Station]; len(relays) > 0 || !m.Relayed() { // its links end before the roll call misses it
 			e.Via = relays
 		}

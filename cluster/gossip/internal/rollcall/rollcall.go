@@ -156,6 +156,11 @@ func (r *Roll) silentFor(s *station, seconds int) bool {
 	return s.down || s.doubted != 0 && r.now-s.doubted >= seconds
 }
 
+// MissesListed reports whether a station that memberlist believes alive has left a question unanswered.
+func (r *Roll) MissesListed() bool {
+	return slices.ContainsFunc(r.ring, func(s *station) bool { return s.listed && r.silentFor(s, retryEvery) })
+}
+
 // Receive notes a message of any kind as a sign of life. Its user answers an Ask with Here.
 func (r *Roll) Receive(m Message) {
 	if at, found := r.find(m.Peer); found {
