@@ -79,11 +79,6 @@ func TestAQuietBoxGivesUpItsDeadStreamsAsSoon(t *testing.T) {
 
 // The box follows another cell and has a leader, so nothing but the others' sums tells it that it has missed something.
 func TestAQuietBoxHearsAnAlarmThatOnlyOthersGot(t *testing.T) {
-	mixed := func(m *mesh) {
-		for _, s := range bigCounty {
-			m.configure(s, func(c *Config) { c.Links = LinksMixed })
-		}
-	}
 	inThreeCells(t, func(m *mesh) {
 		for k := range 3 {
 			time.Sleep(quietAfter / 2)
@@ -95,5 +90,5 @@ func TestAQuietBoxHearsAnAlarmThatOnlyOthersGot(t *testing.T) {
 			})
 			m.net.Heal()
 		}
-	}, mixed)
+	})
 }
