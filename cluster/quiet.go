@@ -36,14 +36,27 @@ func (c *Peer) isMetered(s alerts.StationID) bool {
 
 // isQuiet reports whether this station is metered, and nothing suggests that a comparison would find something.
 func (c *Peer) isQuiet() bool {
-	tellsNoSums := func(m gossip.Member) bool { return m.Alive && m.Format < quietFormat }
-	if !c.cfg.Mixed || slices.ContainsFunc(c.Members(), tellsNoSums) {
+	if !c.cfg.Mixed || !mostTellSums(c.Members()) {
 		return false
 	}
 	if len(c.Arriving())+len(c.unknownAlarms())+len(c.missingCerts()) > 0 {
 		return false
 	}
 	return !slices.ContainsFunc(c.set.Cells(), c.awaitsRecord) && !slices.ContainsFunc(c.Cells(), c.lacksLeader)
+}
+
+// mostTellSums reports whether most live stations do. One box that was not upgraded must not use up the others' plans.
+func mostTellSums(members []gossip.Member) bool {
+	alive, telling := 0, 0
+	for _, m := range members {
+		if m.Alive {
+			alive++
+		}
+		if m.Alive && m.Format >= quietFormat {
+			telling++
+		}
+	}
+	return 2*telling > alive
 }
 
 // awaitsRecord reports whether an event of a cell is here that is not known to be recorded.
