@@ -217,12 +217,12 @@ func stationRow(s api.StationHealth, names map[alerts.StationID]string) []string
 		trafficMB(r.TrafficThisMonth), trafficMB(r.TrafficLastMonth))
 }
 
-// trafficMB rounds up, and gives a dash for a station that has reported nothing.
+// trafficMB gives a dash for a station that has reported nothing.
 func trafficMB(bytes uint64) string {
 	if bytes == 0 {
 		return "-"
 	}
-	return formatUint((bytes-1)>>20 + 1)
+	return formatUint(bytes >> 20)
 }
 
 func reachWords(s api.StationHealth, names map[alerts.StationID]string) string {

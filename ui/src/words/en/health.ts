@@ -62,7 +62,7 @@ export const enHealth = {
   'health.traffic': 'Mesh traffic this month',
   'health.traffic.last': 'Mesh traffic last month',
   'health.traffic.little': 'Under 1 MB',
-  'health.traffic.hint': 'The heaviest this month come first, posts and centres last. Only traffic between stations counts, not Debian’s updates or phones on the box’s Wi-Fi.',
+  'health.traffic.hint': 'The heaviest this month come first, posts and centres last. Only traffic between stations counts, not Debian’s updates or phones on the box’s Wi-Fi. Older programs count nothing. A box usually takes under 1 GB a month, and one that votes 4 to 8 GB.',
   'health.disk': 'Disk',
   'health.disk.free': '{size} free',
   'health.clock': 'Clock',

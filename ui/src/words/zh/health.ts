@@ -62,7 +62,7 @@ export const zhHealth = {
   'health.traffic': '本月站间流量',
   'health.traffic.last': '上月站间流量',
   'health.traffic.little': '不到 1 MB',
-  'health.traffic.hint': '本月用得多的在前，派出所和中心在最后。只算站点之间的流量，不含 Debian 系统更新和连着设备 Wi-Fi 的手机。',
+  'health.traffic.hint': '本月用得多的在前，派出所和中心在最后。只算站点之间的流量，不含 Debian 系统更新和连着设备 Wi-Fi 的手机。旧版本不统计。设备一般每月不到 1 GB，参加投票的要 4 至 8 GB。',
   'health.disk': '存储',
   'health.disk.free': '剩余 {size}',
   'health.clock': '时钟',
