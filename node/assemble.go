@@ -195,7 +195,7 @@ func (n *Node) newHealth() {
 		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
 		ModemSpeaks: n.notifier.ModemTests().Speaks, OperatorTexts: n.notifier.OperatorTexts, Line: n.notifier.Line,
-		OpenIncidents: n.view.CountOpen, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
+		OpenIncidents: n.view.CountOpen, Traffic: n.peer.Traffic, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {
 				return w.Clients()

@@ -33,7 +33,6 @@ type Peer interface {
 	IsRevoked(alerts.StationID) bool
 	HandleTopic(topic string, h cluster.TopicHandler)
 	Cast(priority alerts.Priority, topic string, body []byte, to ...alerts.StationID)
-	Traffic() map[string]trust.Flow
 	Now() time.Time
 	KnownTime() (time.Time, bool)
 	Skew() time.Duration
@@ -62,6 +61,7 @@ type Config struct {
 	LastBackup       func() (at time.Time, backsUp bool)
 	Screens          func() int
 	OpenIncidents    func() int
+	Traffic          func() map[string]trust.Flow
 }
 
 // Watcher reports this station's health and, at a post or centre, collects that of the others.

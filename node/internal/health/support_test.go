@@ -95,6 +95,7 @@ func (c *county) start(id alerts.StationID, dir string) *station {
 		OperatorTexts:    func() []api.OperatorText { return s.texts },
 		LastBackup:       func() (time.Time, bool) { return s.backedUp, id == "centre" },
 		Screens:          func() int { return int(time.Now().Unix() % 7) },
+		Traffic:          s.Traffic,
 		OpenIncidents:    func() int { return 0 },
 	})
 	m.Trouble(func() []monitor.Trouble { return s.troubles })

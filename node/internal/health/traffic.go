@@ -71,7 +71,7 @@ type traffic struct {
 // countTraffic adds what has passed the port since the last call, and returns the new count.
 func (w *Watcher) countTraffic() traffic {
 	var total uint64
-	for _, f := range w.cfg.Peer.Traffic() {
+	for _, f := range w.cfg.Traffic() {
 		total += f.In + f.Out
 	}
 	now, known := w.cfg.Peer.KnownTime()
