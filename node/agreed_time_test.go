@@ -91,6 +91,7 @@ func TestTheCountyKeepsCountingWhileItsOnlyPostIsWrong(t *testing.T) {
 		m.eventually(time.Minute, "every station follows a leader", m.settled)
 		id := m.recordsTheTrueTime("restarted")
 		m.showsTroubles(post, time.Minute, post+" clock_disputed")
+		time.Sleep(5 * time.Second) // the restarted post knows the box only when that has asked again
 		m.pair(post, "admin-yu", code, "nanshi", "clock_disputed")
 		if _, err := m.nodes[post].authority.Renew(alerts.StationID(xinzhuang), 2*tenYears); err == nil {
 			m.t.Error("a certificate was issued in the dispute")
