@@ -35,7 +35,7 @@ func TestScaleBehindNAT(t *testing.T) {
 			}
 			return true
 		}, "every box has both relays")
-		billed := l.billed(scaleRelays, relayedGB)
+		billed, _ := l.billed(relayedGB)
 		for _, box := range l.on[scaleRelays:] {
 			if s, _ := box.Status("yongqing"); s.Followers > 0 {
 				l.t.Fatalf("a box feeds the record to %d others over its mobile line", s.Followers)
@@ -60,23 +60,28 @@ func TestScaleBehindNAT(t *testing.T) {
 	})
 }
 
-// billed returns what each station from the first on sends and receives in an idle month, in GB with all headers, ascending.
-func (l *large) billed(first int, most float64) []float64 {
+// billed returns what each box and each post or centre sends and receives in an idle month, in GB with all headers, ascending.
+func (l *large) billed(most float64) (boxes, posts []float64) {
 	time.Sleep(quietAfter)
-	count := func(i int) float64 { return float64(l.net.WireBytes(string(l.ids[first+i].Station))) }
-	out := make([]float64, len(l.on)-first)
-	for i := range out {
-		out[i] = count(i)
+	before := make([]float64, len(l.ids))
+	for i, id := range l.ids {
+		before[i] = float64(l.net.WireBytes(string(id.Station)))
 	}
 	time.Sleep(billedFor)
-	for i := range out {
-		out[i] = (count(i) - out[i]) * float64(month/billedFor) / 1e9
+	for i, id := range l.ids {
+		gb := (float64(l.net.WireBytes(string(id.Station))) - before[i]) * float64(month/billedFor) / 1e9
+		if id.Kind.Trusted() {
+			posts = append(posts, gb)
+		} else {
+			boxes = append(boxes, gb)
+		}
 	}
-	slices.Sort(out)
-	if at(out, 50) > most && *scaleLoss == 0 {
-		l.t.Errorf("the median idle box uses %.2f GB a month, want at most %v", at(out, 50), most)
+	slices.Sort(boxes)
+	slices.Sort(posts)
+	if at(boxes, 50) > most && *scaleLoss == 0 {
+		l.t.Errorf("the median idle box uses %.2f GB a month, want at most %v", at(boxes, 50), most)
 	}
-	return out
+	return boxes, posts
 }
 
 // powerOff ends a station and returns the memory that this frees, stacks included. The others do not notice for some

@@ -44,10 +44,9 @@ const (
 	hearMost = 2 * time.Minute
 	idleFor  = time.Minute
 	// gossipQuiet is longer than memberlist's timers run after it was closed.
-	gossipQuiet  = 30 * time.Second
-	scaleAlarms  = 20
-	scaleOffices = 4      // the first stations of a routed county: three posts and the county's office
-	nearMetres   = 3000.0 // second ring of an abduction
+	gossipQuiet = 30 * time.Second
+	scaleAlarms = 20
+	nearMetres  = 3000.0 // second ring of an abduction
 )
 
 // large is a county of stations without HTTP: mesh port, gossip, pending set, flash, sync and record.
@@ -76,14 +75,14 @@ func TestScale(t *testing.T) {
 		l.net.Loss("", *scaleLoss)
 		time.Sleep(idleFor)
 		after := measured()
-		idle := l.billed(scaleOffices, routedGB)
+		boxes, posts := l.billed(routedGB)
 		out, in := l.streams()
 		near, far := l.alarms(0, n)
 		torn := l.torn()
-		fmt.Fprintf(os.Stderr, "stations | all know all after | idle GB a month on the wire, median (most) | streams out / in, most | "+
+		fmt.Fprintf(os.Stderr, "stations | all know all after | idle GB a month on the wire: a box, median (most); a post | streams out / in, most | "+
 			"alarm near p50 / p99 | anywhere p50 / p99 / last | with a third cut off and one bridge, last | memory a station | goroutines a station\n"+
-			"%d | %v | %.2f (%.2f) | %d / %d | %v / %v | %v / %v / %v | %v | %d KB | %d\n",
-			n, l.settled.Round(time.Second), at(idle, 50), at(idle, 100), out, in,
+			"%d | %v | %.2f (%.2f); %.1f (%.1f) | %d / %d | %v / %v | %v / %v / %v | %v | %d KB | %d\n",
+			n, l.settled.Round(time.Second), at(boxes, 50), at(boxes, 100), at(posts, 50), at(posts, 100), out, in,
 			ms(at(near, 50)), ms(at(near, 99)), ms(at(far, 50)), ms(at(far, 99)), ms(at(far, 100)), ms(torn),
 			(after.bytes-before.bytes)/uint64(n)>>10, (after.goroutines-before.goroutines)/n)
 	})
