@@ -13,7 +13,7 @@ import (
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/access"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // accessDir is the directory in which a station stores invitations and enrolled devices.

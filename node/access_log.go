@@ -5,10 +5,10 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/accessline"
-	"hivemesh/node/internal/accesslog"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/host/accessline"
+	"hivemesh/node/internal/host/accesslog"
+	"hivemesh/node/internal/host/config"
 )
 
 // startAccessLog starts the log of access. A village's box keeps none: it can be stolen.

@@ -22,7 +22,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 const loggedPassword = "四个互不相干的词语放在一起"

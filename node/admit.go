@@ -14,8 +14,8 @@ import (
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/pairing"
+	"hivemesh/node/internal/fleet/pairing"
+	"hivemesh/node/internal/host/config"
 )
 
 // joinSeeds is how many mesh addresses a new station receives besides those in its token: it may first start in its

@@ -8,7 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/unpaired"
+	"hivemesh/node/internal/fleet/unpaired"
 )
 
 const tenYears = 3650 * 24 * time.Hour

@@ -10,7 +10,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/internal/view"
+	"hivemesh/node/internal/incident/view"
 )
 
 const callersNumber = "13900001234"

@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // openAuthority opens the authority in a station's directory and adds the certificates and keys that the station has

@@ -18,7 +18,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // authority is the demo county's; the first station has it.

@@ -13,7 +13,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/people"
+	"hivemesh/node/internal/county/people"
 	"hivemesh/node/release"
 )
 

@@ -15,7 +15,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // setUpBackups has a station back up, and returns how to restore it.

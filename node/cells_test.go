@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // A county of ten stations in three townships and a centre. West and east touch: w2 and e2 are 860 m apart.

@@ -18,7 +18,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
-	"hivemesh/node/internal/acme/acmetest"
+	"hivemesh/node/internal/host/acme/acmetest"
 )
 
 const postName = "hancun-post.yongqing.example"

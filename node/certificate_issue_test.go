@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/certs/certstest"
+	"hivemesh/node/internal/host/certs/certstest"
 )
 
 // overTheNetwork runs f in a county that is not a demo and whose stations are reached over the network.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"hivemesh/node/internal/certs/certstest"
+	"hivemesh/node/internal/host/certs/certstest"
 )
 
 // The authority may be off for months, and nobody admits a station whose certificate for the mesh has expired: a station

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // A bundle is sent to people outside the county, so nothing that somebody said, no name, number or key may be in it.

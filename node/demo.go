@@ -10,8 +10,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/demophone"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/notify/demophone"
 	"hivemesh/node/textfile"
 )
 

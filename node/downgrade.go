@@ -9,7 +9,7 @@ import (
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // Downgrade finishes what a killed station in dir had no time for, so that the released version finds all its data. The

@@ -18,9 +18,9 @@ import (
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/pairing"
-	"hivemesh/node/internal/unpaired"
+	"hivemesh/node/internal/fleet/pairing"
+	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/host/config"
 )
 
 // TokenLife is how long a join token is valid by default: a day to drive to the village.

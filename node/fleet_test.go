@@ -22,8 +22,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/client"
-	"hivemesh/node/internal/monitor"
-	"hivemesh/node/internal/rollout"
+	"hivemesh/node/internal/fleet/rollout"
+	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/release"
 )
 

@@ -18,11 +18,11 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/notify"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/roomtest"
-	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/notifiers/modem/modemsim"
 )
 

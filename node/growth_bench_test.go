@@ -25,7 +25,7 @@ import (
 	"hivemesh/cluster/wire"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // BenchmarkGrowth measures what incidents that are over cost a post: its memory, its start, and how soon an alarm shows

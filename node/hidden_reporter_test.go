@@ -16,7 +16,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
-	"hivemesh/node/internal/conceal"
+	"hivemesh/node/internal/incident/conceal"
 )
 
 // herHouse lies in 辛屯村.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/archive"
+	"hivemesh/node/internal/incident/archive"
 	"hivemesh/node/web"
 )
 

@@ -25,8 +25,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
-	"hivemesh/node/internal/certs/certstest"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/certs/certstest"
+	"hivemesh/node/internal/host/config"
 )
 
 // realStation opens a county's first station on real sockets with free ports.

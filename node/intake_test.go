@@ -11,7 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 )
 
 // A way in without HTTP, such as a telephone or a button, raises the same alert and is refused for the same people.

@@ -8,7 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // leaveReadyTimeout is how long a station that was started only to leave waits until it has found the others.

@@ -14,8 +14,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/sipline/siptest"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/notify/sipline/siptest"
 )
 
 const (

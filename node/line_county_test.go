@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/notify"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/roomtest"
-	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline"
 )
 
 // busyLine stands for a gateway in virtual time. Everybody whom it calls is busy.

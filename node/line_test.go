@@ -21,10 +21,10 @@ import (
 	"hivemesh/configs"
 	"hivemesh/node/api"
 	"hivemesh/node/client"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/roomtest"
-	"hivemesh/node/internal/sipline/siptest"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline/siptest"
 )
 
 // linePost is the police post of a real county with a SIP line, on this machine's own clock and sockets.

@@ -14,7 +14,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/lists"
+	"hivemesh/node/internal/office/lists"
 	"hivemesh/node/sheet"
 )
 

@@ -24,7 +24,7 @@ import (
 	"hivemesh/cluster/memnet"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // BenchmarkLongIncident compares what the tenth and the thousandth event with words of one incident cost: a village's box takes

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
 	"hivemesh/node/notifiers/speaker"
 )
 

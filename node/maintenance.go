@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"hivemesh/node/internal/devices"
-	"hivemesh/node/internal/maintenance"
+	"hivemesh/node/internal/fleet/maintenance"
+	"hivemesh/node/internal/host/devices"
 )
 
 // drainBeforeRestart is how long other stations get to take over.

@@ -24,10 +24,10 @@ import (
 	"hivemesh/cluster/memnet"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/fleet/rollout"
+	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/notify"
-	"hivemesh/node/internal/rollout"
-	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/notify/sipline"
 )
 
 // mesh is the demo county in one process and in virtual time: real raft, memberlist, disks, TLS and handlers over a

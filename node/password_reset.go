@@ -7,7 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
-	"hivemesh/node/internal/accessline"
+	"hivemesh/node/internal/host/accessline"
 )
 
 // PasswordReset is a link that sets an admin's password once.

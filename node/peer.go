@@ -8,7 +8,7 @@ import (
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/pending"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // newPeer makes this station's member of the cluster. It calls nothing back before it is opened, and by then the rooms exist.

@@ -12,7 +12,7 @@ import (
 	"hivemesh/cluster/faultfs"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // After a power cut right after `hive init` returned, the station must be there.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // A station that is its cell's only voter leads within a second. It is not ready before it has met one of its seeds

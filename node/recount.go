@@ -16,9 +16,9 @@ import (
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/history"
-	"hivemesh/node/internal/archive"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/villages"
+	"hivemesh/node/internal/county/villages"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/incident/archive"
 	"hivemesh/node/textfile"
 	"hivemesh/node/web"
 )

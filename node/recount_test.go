@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/archive"
+	"hivemesh/node/internal/incident/archive"
 )
 
 // audit compares the history in dir with the record of a running station.

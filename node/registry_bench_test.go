@@ -16,7 +16,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // BenchmarkPeople measures what the county's people cost a post: raising an alarm, a look at whom it is for and whom to call by

@@ -24,10 +24,10 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/backup"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/people"
-	"hivemesh/node/internal/submit"
+	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/fleet/backup"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/incident/submit"
 	"hivemesh/node/web"
 )
 

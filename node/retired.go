@@ -8,10 +8,10 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/retired"
-	"hivemesh/node/internal/rollout"
-	"hivemesh/node/internal/wipe"
+	"hivemesh/node/internal/fleet/retired"
+	"hivemesh/node/internal/fleet/rollout"
+	"hivemesh/node/internal/fleet/wipe"
+	"hivemesh/node/internal/host/config"
 )
 
 // FormerCountyFile is the county's file that a box writes into its directory before it wipes itself.

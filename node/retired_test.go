@@ -16,8 +16,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/unpaired"
+	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/host/config"
 )
 
 // watchedBox is a station whose retirement is awaited, as hive serve does outside a demo.

@@ -13,8 +13,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/unpaired"
+	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/host/config"
 )
 
 // stationsPage is /admin as one person has it open at one station.

@@ -9,8 +9,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/retirement"
+	"hivemesh/node/internal/fleet/retirement"
+	"hivemesh/node/internal/host/config"
 )
 
 // aliveTimeout limits the search for a station that is to be replaced. A live one answers at once.

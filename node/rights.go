@@ -7,9 +7,9 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/cards"
-	"hivemesh/node/internal/people"
-	"hivemesh/node/internal/rights"
+	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/county/rights"
+	"hivemesh/node/internal/fleet/cards"
 )
 
 // Package web looks for these methods beyond its Station, and would do without them silently.

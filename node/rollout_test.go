@@ -13,7 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/rollout"
+	"hivemesh/node/internal/fleet/rollout"
 	"hivemesh/node/release"
 )
 

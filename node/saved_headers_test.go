@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
-	"hivemesh/node/internal/view"
+	"hivemesh/node/internal/incident/view"
 )
 
 // postWithClosed makes a county of one post whose record has so many closed incidents.

@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/accessline"
-	"hivemesh/node/internal/signin"
+	"hivemesh/node/internal/county/signin"
+	"hivemesh/node/internal/host/accessline"
 )
 
 // newFactors makes the room that checks second factors.

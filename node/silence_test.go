@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/upkeep"
+	"hivemesh/node/internal/incident/upkeep"
 )
 
 // Two boxes lose their power. Each village is asked to look at the plug, and the matter ends by itself when the box is back,

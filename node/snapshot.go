@@ -18,8 +18,8 @@ import (
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/backup"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/fleet/backup"
+	"hivemesh/node/internal/host/config"
 	"hivemesh/node/web"
 )
 

@@ -14,7 +14,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // The whole county is lost. Its snapshot is restored at a new station beside the county's authority, and the county

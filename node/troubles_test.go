@@ -11,7 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/rollout"
+	"hivemesh/node/internal/fleet/rollout"
 	"hivemesh/node/notifiers/ntfy"
 )
 

@@ -8,7 +8,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"hivemesh/node/internal/rollout"
+	"hivemesh/node/internal/fleet/rollout"
 	"hivemesh/node/release"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/lists"
+	"hivemesh/node/internal/office/lists"
 )
 
 // changeStation changes the list at the post as its admin, and waits until every station uses it.

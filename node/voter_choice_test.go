@@ -13,7 +13,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/configs"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // onABench runs f in a county that is no demo, which one post has begun and some stations have just joined.

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // A voter that moved to another cell counts until a station of the cell has its place.

@@ -16,7 +16,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/phrases"
+	"hivemesh/node/internal/notify/phrases"
 	"hivemesh/node/notifiers/speaker"
 	"hivemesh/node/release"
 )

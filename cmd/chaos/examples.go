@@ -102,7 +102,7 @@ func (r *reader) prepareDebian(source string) error {
 		files = append(files, filepath.Join(r.folder, version, "hive_"+version+"_amd64.deb"), filepath.Join(r.folder, version, "hive-kiosk_"+version+"_all.deb"))
 	}
 	for _, name := range []string{"utf8.zip", "villages.geojson", "village.osm.pbf"} {
-		files = append(files, filepath.Join(source, "node/internal/geofile/testdata", name))
+		files = append(files, filepath.Join(source, "node/internal/formats/geofile/testdata", name))
 	}
 	if err := errors.Join(run("cp", append(files, stick(""))...), os.Mkdir(backupDisk(), 0o755)); err != nil {
 		return err

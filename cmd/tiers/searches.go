@@ -26,9 +26,9 @@ var onMachines = []struct {
 	target string
 	tests  []string
 }{
-	{"boxes", []string{"configs/package/", "cmd/chaos/", "cmd/hive-install/", "node/release/", "node/internal/rollout/",
-		"node/internal/pairing/", "node/internal/unpaired/", "node/internal/backup/",
-		"node/internal/retirement/", "node/internal/retired/", "node/internal/wipe/", "node/internal/maintenance/"}},
+	{"boxes", []string{"configs/package/", "cmd/chaos/", "cmd/hive-install/", "node/release/", "node/internal/fleet/rollout/",
+		"node/internal/fleet/pairing/", "node/internal/fleet/unpaired/", "node/internal/fleet/backup/",
+		"node/internal/fleet/retirement/", "node/internal/fleet/retired/", "node/internal/fleet/wipe/", "node/internal/fleet/maintenance/"}},
 	{"examples", []string{"configs/package/", "cmd/chaos/", "cmd/hive/", "ui/manual/"}},
 }
 

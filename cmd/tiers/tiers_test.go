@@ -11,12 +11,12 @@ import (
 
 func TestAChangeChoosesTheTestsThatItCanAffect(t *testing.T) {
 	small := tree{
-		"alerts":                  {},
-		"ui":                      {testImports: []string{"ui"}},
-		"node/internal/inputs":    {imports: []string{"alerts"}},
-		"node/internal/unnamed":   {},
-		"node/internal/health":    {testImports: []string{"node/internal/inputs"}},
-		"node/internal/unrelated": {},
+		"alerts":                     {},
+		"ui":                         {testImports: []string{"ui"}},
+		"node/internal/inputs":       {imports: []string{"alerts"}},
+		"node/internal/unnamed":      {},
+		"node/internal/fleet/health": {testImports: []string{"node/internal/inputs"}},
+		"node/internal/unrelated":    {},
 		"node": {imports: []string{"node/internal/inputs", "node/internal/unnamed", "ui"}, testFiles: map[string]string{
 			"node/mqtt_test.go":  "func TestASensor(t *testing.T) { m.addInput() }",
 			"node/split_test.go": "func TestASplit(t *testing.T) {}",
@@ -28,9 +28,9 @@ func TestAChangeChoosesTheTestsThatItCanAffect(t *testing.T) {
 		}},
 	}
 	for file, want := range map[string][]string{
-		"node/internal/inputs/alert.go": {"./node/internal/health ./node/internal/inputs", "-run ^(TestASensor|TestTheList)$ ./cmd/hive ./node"},
+		"node/internal/inputs/alert.go": {"./node/internal/fleet/health ./node/internal/inputs", "-run ^(TestASensor|TestTheList)$ ./cmd/hive ./node"},
 		"node/internal/unnamed/a.go":    {"./cmd/hive ./node ./node/internal/unnamed"},
-		"alerts/judge.go":               {"./alerts ./cmd/hive ./node ./node/internal/health ./node/internal/inputs"},
+		"alerts/judge.go":               {"./alerts ./cmd/hive ./node ./node/internal/fleet/health ./node/internal/inputs"},
 		"alerts/judge_test.go":          {"./alerts"},
 		"node/split_test.go":            {"-run ^(TestASplit)$ ./node"},
 		"node/mesh_test.go":             {"./node"},

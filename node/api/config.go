@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/losses"
+	"hivemesh/node/internal/office/losses"
 )
 
 // ConfigView is the text of the rules or territory in force.

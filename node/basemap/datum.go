@@ -2,7 +2,7 @@ package basemap
 
 import (
 	"hivemesh/alerts"
-	"hivemesh/node/internal/geofile"
+	"hivemesh/node/internal/formats/geofile"
 )
 
 // ownDatum returns the datum that a feature's properties give away; empty: none.

@@ -2,7 +2,7 @@ package basemap
 
 import (
 	"hivemesh/alerts"
-	"hivemesh/node/internal/geofile"
+	"hivemesh/node/internal/formats/geofile"
 )
 
 // garbledShare is the share of garbled names, one in so many, from which on a file is refused. Fewer are slips in its data.

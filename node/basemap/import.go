@@ -8,7 +8,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/basemap/mercator"
 	"hivemesh/node/basemap/pmtiles"
-	"hivemesh/node/internal/geofile"
+	"hivemesh/node/internal/formats/geofile"
 )
 
 const (

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/accessline"
+	"hivemesh/node/internal/host/accessline"
 )
 
 // accessLog keeps who of the staff signed in, exported or changed rights.

@@ -13,7 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/accessline"
+	"hivemesh/node/internal/host/accessline"
 )
 
 func TestOnlyTrustedProxiesNameTheClient(t *testing.T) {

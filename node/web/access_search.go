@@ -14,8 +14,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/accessline"
-	"hivemesh/node/internal/audience"
+	"hivemesh/node/internal/county/audience"
+	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/web/internal/disclose"
 )
 

@@ -17,8 +17,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/conceal"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/conceal"
+	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/strict"
 )

@@ -11,7 +11,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"hivemesh/node/api"
-	"hivemesh/node/internal/accessline"
+	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/web/internal/session"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/web/internal/bulletin"
 )
 

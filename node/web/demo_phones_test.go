@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"hivemesh/node/internal/demophone"
+	"hivemesh/node/internal/notify/demophone"
 	"hivemesh/node/notifiers/modem"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 )
 
 // A phone that knew its position to 35 km only had its fire refused. The alarm is now at the station, and the answer says so.

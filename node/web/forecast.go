@@ -6,7 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 )
 
 type forecastInput struct {

@@ -11,7 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/live"
 	"hivemesh/node/web/internal/session"

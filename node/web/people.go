@@ -8,7 +8,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/rights"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/session"
 )

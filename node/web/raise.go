@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 )
 
 const raiseDoc = "Raises an alert. Answers within 500 ms and says how it is stored: `here` (on this station's disk), `near` (number of other " +

@@ -6,7 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/personchange"
+	"hivemesh/node/internal/county/personchange"
 )
 
 // registerWriter changes the registers of people, and answers how the change is stored.

@@ -9,7 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/villages"
+	"hivemesh/node/internal/county/villages"
 	"hivemesh/node/sheet"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 )
 
 const (

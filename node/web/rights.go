@@ -8,7 +8,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/rights"
+	"hivemesh/node/internal/county/rights"
 )
 
 // rightSources is a Station that knows what invitations, push addresses and cards depend on.

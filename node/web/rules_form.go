@@ -10,9 +10,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/rounds"
-	"hivemesh/node/internal/ruleoffers"
-	"hivemesh/node/internal/rulesform"
+	"hivemesh/node/internal/county/rounds"
+	"hivemesh/node/internal/office/ruleoffers"
+	"hivemesh/node/internal/office/rulesform"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/agreed"
+	"hivemesh/node/internal/host/agreed"
 	"hivemesh/node/web/internal/disclose"
 )
 

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/territoryfile"
+	"hivemesh/node/internal/office/territoryfile"
 )
 
 // Territory is the county's territory as maps draw it.

@@ -14,7 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/territoryfile"
+	"hivemesh/node/internal/office/territoryfile"
 )
 
 const previewTerritoryDoc = "Requires an admin at a police post or centre, and changes nothing. A form (multipart/form-data) with one `file`: GeoJSON, a zipped " +

@@ -47,8 +47,8 @@ test('each kind of path chooses its tests', () => {
     'ui/src/lib/deep/names.ts': 'streets',
     'ui/src/lib/deleted.ts': 'alarm',
     'ui/src/lib/deep/names.test.ts': '',
-    'node/internal/rulesform/edit.go': 'rules',
-    'node/internal/rollout/orders.go': 'rules',
+    'node/internal/office/rulesform/edit.go': 'rules',
+    'node/internal/fleet/rollout/orders.go': 'rules',
     'node/internal/names/doc.go': 'streets',
     'node/internal/names/doc_test.go': '',
     'node/web/streets.go': 'streets',
@@ -61,7 +61,7 @@ test('each kind of path chooses its tests', () => {
 test('in this repository a change of one page or room gets its test, and a wide change no more than six', () => {
   const here = fileURLToPath(new URL('../..', import.meta.url));
   assert.match(chosen(here, 'ui/src/pages/admin/SpeakerPart.svelte'), /speaker/);
-  const wide = chosen(here, 'ui/kiosk.html', 'node/internal/rollout/any.go');
+  const wide = chosen(here, 'ui/kiosk.html', 'node/internal/fleet/rollout/any.go');
   assert.match(wide, /upgrade/);
   assert.equal(wide.split(' ').length, 6);
 });

@@ -12,7 +12,7 @@ const host = '127.0.0.1';
 export async function startGateway() {
   const port = await claimPorts(9);
   const unpacked = inRepository('bin/sipp/sipp');
-  const scenario = ['-sf', inRepository('node/internal/sipline/siptest/press_key.xml'), '-d', 2000, '-key', 'digit', 2];
+  const scenario = ['-sf', inRepository('node/internal/notify/sipline/siptest/press_key.xml'), '-d', 2000, '-key', 'digit', 2];
   const addresses = ['-bind_local', '-i', host, '-p', port, '-ci', host, '-cp', port + 2, '-mi', host, '-mp', port + 4];
   const sipp = spawn(existsSync(unpacked) ? unpacked : 'sipp', ['-nostdin', ...scenario, ...addresses].map(String), { stdio: ['ignore', 'ignore', 'inherit'] });
   await once(sipp, 'spawn').catch(() => {

@@ -12,7 +12,7 @@ import { until } from './until.js';
 const desk = { width: 1280, height: 800 };
 const phone = { width: 390, height: 844 };
 const long = { timeout: 300_000 };
-const lastRelease = fileURLToPath(new URL('../../node/internal/config/testdata/rules-ca5fc7b.yaml', import.meta.url));
+const lastRelease = fileURLToPath(new URL('../../node/internal/host/config/testdata/rules-ca5fc7b.yaml', import.meta.url));
 const strangers = [];
 const failures = [];
 

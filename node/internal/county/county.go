@@ -15,8 +15,8 @@ import (
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/monitor"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // Peer is what this package needs of the cluster.

@@ -8,8 +8,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/host/config"
 )
 
 func open(t *testing.T) (*County, *roomtest.Cluster) {

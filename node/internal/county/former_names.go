@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // formerNames has the latest name of every category, area and station that a version of its document ever had. Versions are

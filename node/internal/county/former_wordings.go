@@ -7,7 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // formerWordings follows the versions of the rules. Each is read once, when wordings are first asked for.

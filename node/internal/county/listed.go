@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // listVersion is one version of the county's list of villages and stations. A box that replaced another stands in it under the

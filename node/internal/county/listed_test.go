@@ -11,7 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
 )
 
 var nanshi = alerts.ListedStation{ID: "nanshi", Name: "南石村", Kind: alerts.Village, Township: "韩村镇", Place: &alerts.Point{Lon: 116.51045, Lat: 39.33712}}

@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // Rules from before cards had English text get it for the cards that equal the shipped ones. Changed cards have none,
@@ -80,7 +80,7 @@ func TestTheLastReleaseCanReadTheShippedRules(t *testing.T) {
 		}
 	}
 	// A key or a kind that has no row in newerKeys is found by comparing with the rules of that release.
-	text, err := os.ReadFile("../config/testdata/rules-ca5fc7b.yaml")
+	text, err := os.ReadFile("../host/config/testdata/rules-ca5fc7b.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // Self describes this station.

@@ -4,7 +4,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 )
 
 // rulesVersion is one version of the rules, as text and parsed.

@@ -9,9 +9,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/incident/intake"
+	"hivemesh/node/internal/incident/submit"
 	"hivemesh/node/internal/inputs/signal"
-	"hivemesh/node/internal/submit"
-	"hivemesh/node/internal/submit/intake"
 )
 
 // maxNote is how many characters of a signal's note an alert takes, beside the input's name.

@@ -15,7 +15,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/retry"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/submit/intake"
+	"hivemesh/node/internal/incident/intake"
 )
 
 const (

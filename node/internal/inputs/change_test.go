@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
 )
 
 func TestSettingsThatCannotWorkAreRefused(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/incident/news"
 	"hivemesh/node/internal/inputs/signal"
-	"hivemesh/node/internal/news"
 )
 
 // selfTestLasts is how long after a sensor's test button its alarm is a drill. Gateways send the last value of that button

@@ -13,8 +13,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/internal/inputs/signal"
-	"hivemesh/node/internal/submit/intake"
 )
 
 const (

@@ -8,8 +8,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/harness/roomtest"
 	"hivemesh/node/internal/inputs/signal"
-	"hivemesh/node/internal/roomtest"
 )
 
 func TestSilenceIsOneSmallMatterOverRestarts(t *testing.T) {

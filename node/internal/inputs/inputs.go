@@ -18,13 +18,13 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/archive"
 	"hivemesh/node/internal/county"
-	"hivemesh/node/internal/monitor"
-	"hivemesh/node/internal/people"
-	"hivemesh/node/internal/submit"
-	"hivemesh/node/internal/submit/intake"
-	"hivemesh/node/internal/view"
+	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/host/monitor"
+	"hivemesh/node/internal/incident/archive"
+	"hivemesh/node/internal/incident/intake"
+	"hivemesh/node/internal/incident/submit"
+	"hivemesh/node/internal/incident/view"
 )
 
 // Peer is what this package needs of the cluster.

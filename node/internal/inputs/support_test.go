@@ -10,9 +10,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/harness/roomtest/lower"
 	"hivemesh/node/internal/inputs/signal"
-	"hivemesh/node/internal/roomtest"
-	"hivemesh/node/internal/roomtest/lower"
 )
 
 const (

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/bell"
-	"hivemesh/node/internal/presence"
-	"hivemesh/node/internal/share"
+	"hivemesh/node/internal/incident/presence"
+	"hivemesh/node/internal/notify/bell"
+	"hivemesh/node/internal/notify/share"
 )
 
 const (

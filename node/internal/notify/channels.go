@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/robot"
 	"hivemesh/node/notifiers/speaker"

@@ -6,7 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/notify/bell"
 )
 
 // worthACall reports whether a summons ends in a call. With a line, so does that of an orange alarm which no text can bring.

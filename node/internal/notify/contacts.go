@@ -9,7 +9,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/config"
+	"hivemesh/node/internal/host/config"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/sheet"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/monitor"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // Telephone numbers are accepted only in files that only the station can read. Errors say what

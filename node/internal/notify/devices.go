@@ -5,10 +5,10 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/devices"
-	"hivemesh/node/internal/modemcheck"
-	"hivemesh/node/internal/monitor"
-	"hivemesh/node/internal/operatortexts"
+	"hivemesh/node/internal/host/devices"
+	"hivemesh/node/internal/host/monitor"
+	"hivemesh/node/internal/notify/modemcheck"
+	"hivemesh/node/internal/notify/operatortexts"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 )

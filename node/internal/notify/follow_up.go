@@ -9,7 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/notifiers"
 )
 

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline"
 )
 
 // gateway stands for the line and its recordings in virtual time; package sipline is tested against real peers. A sample of its

@@ -14,7 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
 )
 
 func TestAHeldAlarmTellsNoGroupAndNoDutyNumberUntilItGoesOn(t *testing.T) {

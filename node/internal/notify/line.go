@@ -9,9 +9,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/notify/bell"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/notifiers"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/monitor"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/sipline"
+	"hivemesh/node/internal/host/monitor"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline"
 )
 
 // Line returns the state of the SIP line, api.DeviceNone without one.

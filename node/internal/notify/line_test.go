@@ -9,9 +9,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/notify/phrases"
 )
 
 const (

@@ -12,9 +12,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/monitor"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/host/monitor"
 )
 
 func TestATextThenACallAndTheEndBothWays(t *testing.T) {

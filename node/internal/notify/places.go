@@ -7,8 +7,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/audience"
-	"hivemesh/node/internal/bell"
+	"hivemesh/node/internal/county/audience"
+	"hivemesh/node/internal/notify/bell"
 )
 
 // Recipients that are not persons. The loudspeaker stands under the id of the station's kiosk.

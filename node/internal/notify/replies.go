@@ -11,8 +11,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
-	"hivemesh/node/internal/lifeline"
+	"hivemesh/node/internal/notify/bell"
+	"hivemesh/node/internal/notify/lifeline"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 	"hivemesh/node/sheet"

@@ -7,9 +7,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/share"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/notify/bell"
+	"hivemesh/node/internal/notify/share"
 	"hivemesh/node/notifiers"
 )
 

@@ -11,7 +11,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/cluster/disk"
-	"hivemesh/node/internal/share"
+	"hivemesh/node/internal/notify/share"
 )
 
 // stateFile has the day's budget and the ladders. Without it, some people are rung twice and some are not told of the end.

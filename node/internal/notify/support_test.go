@@ -7,8 +7,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/bell"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/notify/bell"
 )
 
 func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {

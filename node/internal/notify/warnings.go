@@ -13,11 +13,11 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/presence"
-	"hivemesh/node/internal/sipline"
-	"hivemesh/node/internal/warning"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/incident/presence"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline"
+	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/sheet"
 )

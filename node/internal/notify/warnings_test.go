@@ -9,8 +9,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/config"
-	"hivemesh/node/internal/roomtest"
+	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/host/config"
 )
 
 // The responsible people of 辛屯村, and the township's person.

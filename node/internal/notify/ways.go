@@ -10,9 +10,9 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/devices"
-	"hivemesh/node/internal/phrases"
-	"hivemesh/node/internal/warning"
+	"hivemesh/node/internal/host/devices"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 )

@@ -4,7 +4,7 @@ import (
 	"math"
 	"time"
 
-	"hivemesh/node/internal/speech"
+	"hivemesh/node/internal/formats/speech"
 )
 
 // The tone alternates between two notes, as on the screens.

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"hivemesh/node/internal/speech"
+	"hivemesh/node/internal/formats/speech"
 )
 
 // frameLength is how closely the tests listen.

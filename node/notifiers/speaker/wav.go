@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"hivemesh/node/internal/speech"
+	"hivemesh/node/internal/formats/speech"
 )
 
 const sampleRate = 2 * speech.Rate // of what is played

@@ -6,7 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/agreed"
+	"hivemesh/node/internal/host/agreed"
 )
 
 // Viewers of one disclosure class share an incident frame, but not what each may do. That part is at the end of the

@@ -9,7 +9,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/agreed"
+	"hivemesh/node/internal/host/agreed"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/session"
 )

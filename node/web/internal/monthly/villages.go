@@ -6,7 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/villages"
+	"hivemesh/node/internal/county/villages"
 )
 
 // What a village needs to be set up.

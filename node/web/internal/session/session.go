@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/audience"
+	"hivemesh/node/internal/county/audience"
 	"hivemesh/node/web/internal/strict"
 )
 

@@ -1,0 +1,171 @@
+package retirement
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"go.uber.org/zap"
+	"golang.org/x/text/width"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/office/changes"
+)
+
+// maxRetiredPerDay bounds what one stolen admin's password can do to the county.
+const (
+	maxRetiredPerDay = 10
+	day              = 24 * time.Hour
+)
+
+// box is what the authority's station knows of one.
+type box struct {
+	id      alerts.StationID
+	name    string
+	member  gossip.Member      // zero: it never came, or is retired
+	report  *api.StationReport // nil: none has arrived here
+	retired trust.Reason       // zero: it is in service
+}
+
+func (d *Desk) decide(via alerts.StationID, r request) (api.Retirement, *api.Problem) {
+	d.cfg.County.CatchUp()
+	if p, known := d.cfg.People.Person(r.By); !known || !p.Has(alerts.Admin) {
+		return api.Retirement{}, notAdmin()
+	}
+	if r.Do != nil {
+		if refused := d.retire(via, r); refused != nil {
+			return api.Retirement{}, refused
+		}
+	}
+	b, refused := d.find(r.Box)
+	if refused != nil {
+		return api.Retirement{}, refused
+	}
+	out := d.describe(b)
+	if r.Do == nil {
+		_, refused = d.checkVoters(b)
+		if refused = cmp.Or(d.checkCount(b), refused); refused != nil {
+			out.Obstacle = &api.Trouble{Code: refused.Code, Text: alerts.Text{Zh: refused.Zh, En: refused.Detail}}
+		}
+	}
+	return out, nil
+}
+
+// find returns a box by its id. The certificate says whether it is a post: an admin can change the list.
+func (d *Desk) find(id alerts.StationID) (box, *api.Problem) {
+	who, known := d.cfg.Keyring.Who(id)
+	if !known {
+		return box{}, noBox()
+	}
+	notice, _ := d.cfg.Keyring.Revocation(id)
+	b := box{id: id, name: cmp.Or(d.cfg.County.Entry(id).Name, who.Name), member: d.member(id), retired: notice.Reason}
+	for _, s := range d.cfg.Health().Stations {
+		if s.ID == id {
+			b.name, b.report = s.Name, s.Report
+		}
+	}
+	if who.Kind.Trusted() || id == d.cfg.Self {
+		return box{}, notABox(b.name)
+	}
+	return b, nil
+}
+
+func (d *Desk) member(id alerts.StationID) gossip.Member {
+	all := d.cfg.Peer.Members()
+	if k := slices.IndexFunc(all, func(m gossip.Member) bool { return m.Station == id }); k >= 0 {
+		return all[k]
+	}
+	return gossip.Member{}
+}
+
+func (d *Desk) retire(via alerts.StationID, r request) *api.Problem {
+	why, known := map[string]trust.Reason{"replace": trust.Replaced, "expel": trust.Expelled}[r.Do.How]
+	if !known {
+		return unknownWay()
+	}
+	if !d.retiring.TryLock() {
+		return oneAtATime()
+	}
+	defer d.retiring.Unlock()
+	b, refused := d.find(r.Box)
+	switch {
+	case refused != nil:
+		return refused
+	case plain(r.Do.Name) != plain(b.name):
+		return wrongName(b.name)
+	case b.retired == trust.Expelled, b.retired != 0 && why == trust.Replaced:
+		return nil
+	}
+	if refused := d.checkCount(b); refused != nil {
+		return refused
+	}
+	if refused := d.releaseVotes(b); refused != nil {
+		return refused
+	}
+	log := d.cfg.Log.With(zap.String("station", string(b.id)), zap.Stringer("reason", why), zap.String("admin", string(r.By)), zap.String("at", string(via)))
+	if err := d.revoke(b, why, r.By); err != nil {
+		log.Error("could not retire a box", zap.Error(err))
+		return failed(err)
+	}
+	log.Info("box retired")
+	return nil
+}
+
+// plain drops what an input method changes unasked: spaces, and the width of digits and brackets.
+func plain(name string) string { return strings.Join(strings.Fields(width.Fold.String(name)), "") }
+
+// checkCount counts the revocations themselves, so that neither a restart nor a restore begins the day again. They are dated by
+// this machine's clock, which may have been set back since.
+func (d *Desk) checkCount(b box) *api.Problem {
+	var ages []time.Duration
+	for _, n := range d.cfg.Keyring.Revocations() {
+		age := time.Since(time.Unix(n.At, 0))
+		if n.Reason != trust.Left && n.Station != b.id && age.Abs() < day {
+			ages = append(ages, age)
+		}
+	}
+	if len(ages) < maxRetiredPerDay {
+		return nil
+	}
+	slices.Sort(ages)
+	return tooMany(day - ages[maxRetiredPerDay-1])
+}
+
+// revoke signs the revocation and puts it in force here, from where it spreads. An expelled box has the gossip key, so that changes.
+func (d *Desk) revoke(b box, why trust.Reason, by alerts.PersonID) error {
+	notice, err := d.cfg.Authority.Revoke(b.id, why)
+	if err != nil {
+		return err
+	}
+	var key []byte
+	how := changes.BoxReplaced
+	switch {
+	case why == trust.Expelled:
+		how = changes.BoxExpelled
+		if key, _, err = d.cfg.Authority.RotateKey(true); err != nil {
+			return err
+		}
+	case b.member.Alive:
+		how = changes.BoxReset
+	}
+	// The event comes first, or the scheduler would record the expulsion without its admin.
+	noteErr := d.cfg.Door.MakeAndWait(context.Background(), alerts.Event{
+		Cell: d.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Client: how.Client(b.id, by),
+		Kind: alerts.KindStationExpelled, Body: &alerts.StationExpelled{Station: b.id, Revocation: notice},
+	})
+	_, err = d.cfg.Keyring.ApplyRevocation(notice)
+	if key != nil {
+		isNew, keyErr := d.cfg.Keys.Apply(key)
+		if keyErr == nil && !isNew {
+			keyErr = errors.New("the box is expelled, but the county has a later gossip key than this authority; run hive keys rotate --urgent")
+		}
+		err = errors.Join(err, keyErr)
+	}
+	return errors.Join(err, noteErr)
+}

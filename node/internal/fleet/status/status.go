@@ -1,0 +1,102 @@
+// Package status describes a running station to its operator: the mesh, the records, the disk, and whether it is ready. It
+// only reads: nothing here changes the station.
+//
+// The rule not to break: /readyz and /metrics are asked when the station is in trouble, so they must never wait for the disk.
+package status
+
+import (
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/disk"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/pending"
+	"hivemesh/cluster/record"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/host/certs"
+	"hivemesh/node/internal/host/listen"
+	"hivemesh/node/internal/host/monitor"
+	"hivemesh/node/internal/incident/view"
+)
+
+// Records is what this package needs of the cells' records.
+type Records interface {
+	Directory() *alerts.Directory
+	OwnCell() alerts.CellID
+	Arriving() []alerts.CellID
+	Status(alerts.CellID) (s record.Status, pending int)
+	Trouble(alerts.CellID) error
+	Read(alerts.CellID, func(*alerts.State)) bool
+	Entries(cell alerts.CellID, from uint64, most int) ([]alerts.Entry, error)
+}
+
+// Peer is what it needs of the rest of the cluster.
+type Peer interface {
+	Members() []gossip.Member
+	Via(alerts.StationID) []alerts.StationID
+	Traffic() map[string]trust.Flow
+	LinkStats() pending.Stats
+	Skew() time.Duration
+	Disk() (disk.Space, error)
+	Draining() bool
+	Ready() error
+}
+
+// Config is what a Reporter is made of.
+type Config struct {
+	Self    trust.Who
+	Version string // of the program
+	Records Records
+	Peer    Peer
+	Keyring *trust.Keyring
+	Keys    *trust.GossipKeys
+	County  *county.County
+	View    *view.View
+	Certs   *certs.Keeper
+	Server  *listen.Server
+	Monitor *monitor.Monitor
+	Health  func() (api.StationReport, []api.Trouble) // may be nil
+
+	Shortages func() []api.Shortage // may be nil
+}
+
+// Reporter answers how the station is.
+type Reporter struct {
+	self    trust.Who
+	version string
+	records Records
+	peer    Peer
+	keyring *trust.Keyring
+	keys    *trust.GossipKeys
+	county  *county.County
+	view    *view.View
+	certs   *certs.Keeper
+	server  *listen.Server
+	monitor *monitor.Monitor
+	health  func() (api.StationReport, []api.Trouble)
+
+	shortages func() []api.Shortage
+}
+
+// New registers the metrics of the cluster, and the status in a debug bundle.
+func New(cfg Config) *Reporter {
+	r := &Reporter{
+		self: cfg.Self, version: cfg.Version, records: cfg.Records, peer: cfg.Peer, keyring: cfg.Keyring, keys: cfg.Keys,
+		county: cfg.County, view: cfg.View, certs: cfg.Certs, server: cfg.Server, monitor: cfg.Monitor, health: cfg.Health, shortages: cfg.Shortages,
+	}
+	r.monitor.Gauges("hive_build_info", "1, with the version of the program.", []string{"version"}, func(sample monitor.Sample) { sample(1, r.version) })
+	r.recordMetrics()
+	r.diskMetrics()
+	r.networkMetrics()
+	r.monitor.Include("status.json", func() any {
+		m := r.Mesh()
+		m.Warnings, m.Zh = monitor.English(r.monitor.ImpersonalWarnings()), nil
+		return m
+	})
+	return r
+}
+
+// Warnings returns what needs the operator's attention although the station is ready.
+func (r *Reporter) Warnings() []string { return r.monitor.Warnings() }

@@ -1,0 +1,130 @@
+// Package certs obtains and renews a station's certificates: the one that browsers see, from files, from the county or by
+// ACME, and the one for the mesh. Where the county's authority is, it issues them to other stations. It never opens a port.
+//
+// The rule not to break: a broken certificate never replaces a working one, and a station without any starts all the same.
+package certs
+
+import (
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"net"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/host/acme"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/host/monitor"
+)
+
+// Peer is what this package needs of the cluster.
+type Peer interface {
+	Now() time.Time
+	TimeDispute() (time.Time, bool)
+	Members() []gossip.Member
+	SetHTTP(url string)
+	RequestWebCert(ctx context.Context, from alerts.StationID, ask trust.WebCertRequest) (trust.WebCertResponse, error)
+}
+
+// Config is what a Keeper is made of.
+type Config struct {
+	Station   config.Station
+	Self      trust.Who
+	Cert      *x509.Certificate // for the mesh, as the station joined with it
+	Addr      net.Addr          // where the station's pages are served
+	Keyring   *trust.Keyring
+	Authority *trust.Authority // nil: it is not at this station
+	Wall      func() time.Time // the clock until the cluster is open
+	Roots     *x509.CertPool   // verify an ACME directory's server; nil: the system's
+	Monitor   *monitor.Monitor
+}
+
+// Keeper holds a station's certificates.
+type Keeper struct {
+	cfg       config.Station
+	self      trust.Who
+	firstCert *x509.Certificate
+	addr      net.Addr
+	keyring   *trust.Keyring
+	authority *trust.Authority
+	peer      Peer
+	monitor   *monitor.Monitor
+	log       *zap.Logger
+
+	certificate *certificate
+	acme        *acme.Manager            // nil: the certificate does not come by ACME
+	handedOut   atomic.Pointer[[]Status] // certificates for other stations, as last read
+	webRoot     atomic.Pointer[trust.WebRoot]
+
+	ctx     context.Context // ends at Close
+	cancel  context.CancelFunc
+	running sync.WaitGroup
+}
+
+// New loads the certificates that the station has. The cluster needs URL and Issuer before it exists, so SetPeer follows.
+func New(cfg Config) *Keeper {
+	k := &Keeper{
+		cfg: cfg.Station, self: cfg.Self, firstCert: cfg.Cert, addr: cfg.Addr, keyring: cfg.Keyring, authority: cfg.Authority,
+		monitor: cfg.Monitor, log: cfg.Monitor.Log(),
+	}
+	k.ctx, k.cancel = context.WithCancel(context.Background())
+	k.certificate = newCertificate(k.cfg, cfg.Wall, k.log)
+	k.acme = k.newACME(cfg.Roots)
+	k.openWebAuthority()
+	return k
+}
+
+// SetPeer must be called before the cluster opens.
+func (k *Keeper) SetPeer(p Peer) { k.peer = p }
+
+// Start renews the certificates until Close, and announces a changed URL. The cluster must be open.
+func (k *Keeper) Start() {
+	k.report()
+	k.certificate.now = k.peer.Now
+	k.certificate.onChange = func() { k.peer.SetHTTP(k.URL()) }
+	if k.cfg.Demo {
+		return
+	}
+	for _, keep := range []func(context.Context){k.certificate.watch, k.keepCertificateNew, k.keepIdentityNew, k.watchHandedOut} {
+		k.running.Go(func() { keep(k.ctx) })
+	}
+}
+
+// StartACME orders and renews the certificate until Close, if it comes by ACME. The station must be serving already: the
+// authority connects to it.
+func (k *Keeper) StartACME() {
+	if k.acme != nil {
+		k.running.Go(func() { k.acme.Run(k.ctx) })
+	}
+}
+
+// Close ends what Start and StartACME began.
+func (k *Keeper) Close() error {
+	k.cancel()
+	k.running.Wait()
+	return nil
+}
+
+// Secure returns the TLS configuration for browsers, and the station's handler with the answers to ACME's challenges added.
+func (k *Keeper) Secure(h http.Handler) (*tls.Config, http.Handler) {
+	secure := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: k.certificate.get}
+	if k.acme != nil {
+		h, secure.GetConfigForClient = k.acme.Handler(h), k.acme.ConfigForClient
+	}
+	return secure, h
+}
+
+// Shown returns the certificate that browsers see; nil: there is none.
+func (k *Keeper) Shown() *x509.Certificate {
+	if shown := k.certificate.shown.Load(); shown != nil {
+		return shown.Leaf
+	}
+	return nil
+}

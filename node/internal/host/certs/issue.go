@@ -1,0 +1,317 @@
+package certs
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/ecdsa"
+	"crypto/elliptic"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"io/fs"
+	mrand "math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/disk"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/retry"
+	"hivemesh/cluster/trust"
+	"hivemesh/cluster/wire"
+	"hivemesh/node/internal/host/config"
+)
+
+// webRootFile stores the root certificate of the county's web authority, signed by the county.
+const webRootFile = "web-root"
+
+const (
+	// certificateRefresh is how often a station asks for a newer certificate. Ordinary ones are renewed a month
+	// before they expire.
+	certificateRefresh = 12 * time.Hour
+	certificateAskMax  = 4 // stations asked per round
+)
+
+// certificateRetry is the wait after no station had a certificate. A handshake costs 3 KB, so a county without certificates
+// costs each station a megabyte a day.
+var certificateRetry = retry.Backoff{First: 15 * time.Second, Longest: 15 * time.Minute}
+
+var errNoCertificateForStation = alerts.Mistakef("那里没有给本站的证书", "no certificate is stored here for this station")
+
+// Issuer returns the handler for certificate requests of other stations, or nil if this station issues none.
+func (k *Keeper) Issuer() func(alerts.StationID, trust.WebCertRequest) trust.WebCertResponse {
+	if k.cfg.Demo || k.authority == nil && k.cfg.Certificate.Others == "" {
+		return nil
+	}
+	return k.issueCertificate
+}
+
+// IssueDate returns the date for a new certificate, or why none is issued now.
+func (k *Keeper) IssueDate() (time.Time, error) {
+	if _, disputed := k.peer.TimeDispute(); disputed {
+		return time.Time{}, alerts.Mistakef("全县的时间有分歧，暂不发证书：请校准派出所和中心的时钟，或请管理员在“站点”页确认时间",
+			"no certificate is issued while the county's time is in dispute: set the clocks of the posts and centres, or have an admin confirm the time on the stations page")
+	}
+	return k.peer.Now(), nil
+}
+
+// issueCertificate answers a certificate request with the certificate file stored for that station, else with one
+// signed by the county's web authority.
+func (k *Keeper) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) (reply trust.WebCertResponse) {
+	if ask.Identity {
+		return k.issueIdentity(s)
+	}
+	reply.Root = k.webRoot.Load()
+	var web *trust.WebAuthority
+	if k.authority != nil {
+		var err error
+		if web, err = k.authority.WebAuthority(); err == nil {
+			root := k.authority.SignWebRoot(web)
+			reply.Root = &root
+		} else if !errors.Is(err, fs.ErrNotExist) {
+			k.log.Error("web authority is unreadable", zap.Error(err))
+		}
+	}
+	if len(ask.Request) == 0 {
+		return reply
+	}
+	pair, err := k.storedCertificateFor(s)
+	switch {
+	case err == nil && bytes.Equal(pair.Certificate[0], ask.Leaf):
+		return reply
+	case err == nil:
+		reply.Chain = pair.Certificate
+		reply.Key, err = x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
+	case web != nil && web.IsCurrent(s, ask.Leaf, k.peer.Now()):
+		return reply
+	case web != nil:
+		var leaf []byte
+		var now time.Time
+		if now, err = k.IssueDate(); err == nil {
+			leaf, err = web.Sign(s, ask.Request, now)
+		}
+		reply.Chain = [][]byte{leaf, web.Root.Raw} // with the root, so that people can inspect it
+	}
+	if err != nil {
+		reply.Error, reply.Chain, reply.Key = err.Error(), nil, nil
+		return reply
+	}
+	k.log.Info("certificate issued to another station", zap.String("to", string(s)))
+	return reply
+}
+
+// storedCertificateFor loads the certificate of another station from STATION.crt and STATION.key.
+func (k *Keeper) storedCertificateFor(s alerts.StationID) (tls.Certificate, error) {
+	if k.cfg.Certificate.Others == "" {
+		return tls.Certificate{}, errNoCertificateForStation
+	}
+	path := filepath.Join(k.cfg.Certificate.Others, string(s))
+	pair, err := tls.LoadX509KeyPair(path+".crt", path+".key")
+	if err == nil && k.peer.Now().After(pair.Leaf.NotAfter) {
+		err = alerts.Mistakef("%s.crt 已于 %s 过期", "%s.crt expired on %s", path, pair.Leaf.NotAfter.Format(time.DateOnly))
+	}
+	if errors.Is(err, fs.ErrNotExist) {
+		return pair, errNoCertificateForStation
+	}
+	if err != nil {
+		k.log.Warn("stored certificate for another station cannot be issued", zap.String("station", string(s)), zap.Error(err))
+	}
+	return pair, err
+}
+
+// AsksTheCounty reports whether people reach this station over the network without a configured certificate.
+func (k *Keeper) AsksTheCounty() bool {
+	return k.cfg.Certificate.Cert == "" && k.cfg.Certificate.ACME == "" && !config.IsLoopback(k.cfg.HTTP)
+}
+
+// keepCertificateNew requests this station's certificate and the web authority's root periodically until ctx ends.
+func (k *Keeper) keepCertificateNew(ctx context.Context) {
+	backoff, failures := certificateRetry, 0
+	if !k.AsksTheCounty() {
+		backoff.Longest = certificateRefresh // only the root certificate is requested, and that is not urgent
+	}
+	for wait := time.Second; ; {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(wait):
+		}
+		if err := k.requestCertificate(ctx, failures*certificateAskMax); err != nil {
+			k.certificate.setCountyErr(err)
+			k.log.Debug("no station issued a certificate; retrying", zap.Error(err))
+			failures++
+			wait = backoff.After(failures)
+		} else {
+			k.certificate.setCountyErr(nil)
+			wait, failures = certificateRefresh, 0
+		}
+		wait += mrand.N(wait / 4)
+	}
+}
+
+// requestCertificate asks this station itself, then certificateAskMax others starting at index first. nil means that
+// the present certificate is up to date.
+func (k *Keeper) requestCertificate(ctx context.Context, first int) error {
+	ask, key, err := k.certificateRequest()
+	if err != nil {
+		return err
+	}
+	if answer := k.Issuer(); answer != nil {
+		if err = k.acceptCertificate(k.self.Station, answer(k.self.Station, ask), key); err == nil {
+			return nil
+		}
+	}
+	others := k.certificateSources()
+	for n := range min(certificateAskMax, len(others)) {
+		s := others[(first+n)%len(others)]
+		reply, dial := k.peer.RequestWebCert(ctx, s, ask)
+		if dial != nil { // most stations issue none and refuse the handshake
+			err = cmp.Or(err, error(errNoCertificateForStation))
+			continue
+		}
+		if err = k.acceptCertificate(s, reply, key); err == nil {
+			return nil
+		}
+		err = fmt.Errorf("%s: %w", s, err)
+	}
+	return cmp.Or(err, error(errNoCertificateForStation))
+}
+
+// certificateRequest builds the request and the key that the new certificate is for.
+func (k *Keeper) certificateRequest() (ask trust.WebCertRequest, key *ecdsa.PrivateKey, err error) {
+	if !k.AsksTheCounty() {
+		return ask, nil, nil
+	}
+	if key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
+		return ask, nil, err
+	}
+	if shown := k.certificate.shown.Load(); shown != nil {
+		ask.Leaf = shown.Certificate[0]
+	}
+	ask.Request, err = x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{}, key)
+	return ask, key, err
+}
+
+// certificateSources returns the live stations, most likely issuers first: the configured seeds, then posts and
+// centres.
+func (k *Keeper) certificateSources() (out []alerts.StationID) {
+	rank := func(m gossip.Member) int {
+		switch {
+		case slices.Contains(k.cfg.Seeds, m.Mesh):
+			return 0
+		case m.Kind.Trusted():
+			return 1
+		}
+		return 2
+	}
+	members := slices.DeleteFunc(slices.Clone(k.peer.Members()), func(m gossip.Member) bool { return !m.Alive || m.Station == k.self.Station })
+	slices.SortStableFunc(members, func(a, b gossip.Member) int { return rank(a) - rank(b) })
+	for _, m := range members {
+		out = append(out, m.Station)
+	}
+	return out
+}
+
+// acceptCertificate stores what another station issued. nil also means that it has nothing newer.
+func (k *Keeper) acceptCertificate(from alerts.StationID, reply trust.WebCertResponse, key *ecdsa.PrivateKey) error {
+	if reply.Root != nil {
+		if err := k.storeWebRoot(*reply.Root); err != nil {
+			return err
+		}
+	}
+	if reply.Error != "" {
+		return errors.New(reply.Error)
+	}
+	if len(reply.Chain) == 0 {
+		return nil
+	}
+	private := reply.Key
+	if len(private) > 0 {
+		// The issuer knows the key it sends. Only posts and centres may: they could read this station's pages anyway.
+		if kind, ok := k.keyring.Kind(from); !ok || !kind.Trusted() {
+			return fmt.Errorf("certificates with a private key are accepted from posts and centres only, not from a %s", kind)
+		}
+	} else {
+		var err error
+		if private, err = x509.MarshalPKCS8PrivateKey(key); err != nil {
+			return err
+		}
+	}
+	var chain bytes.Buffer
+	for _, der := range reply.Chain {
+		if err := pem.Encode(&chain, &pem.Block{Type: "CERTIFICATE", Bytes: der}); err != nil {
+			return err
+		}
+	}
+	return k.certificate.use(chain.Bytes(), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
+}
+
+// storeWebRoot verifies and stores the web authority's root certificate, which office PCs download here.
+func (k *Keeper) storeWebRoot(w trust.WebRoot) error {
+	if _, err := k.keyring.CheckWebRoot(w); err != nil {
+		return fmt.Errorf("the county's web authority: %w", err)
+	}
+	if old := k.webRoot.Swap(&w); old != nil && bytes.Equal(old.DER, w.DER) {
+		return nil
+	}
+	b, err := wire.Canonical.Marshal(w)
+	if err == nil {
+		err = disk.WriteFile(filepath.Join(k.cfg.Dir, webRootFile), b, 0o600)
+	}
+	if err != nil {
+		k.log.Warn("root certificate of the web authority not stored", zap.Error(err))
+	}
+	return nil
+}
+
+// loadWebRoot loads the root certificate that storeWebRoot wrote.
+func (k *Keeper) loadWebRoot() {
+	b, err := os.ReadFile(filepath.Join(k.cfg.Dir, webRootFile))
+	var w trust.WebRoot
+	if err == nil {
+		err = wire.Strict.Unmarshal(b, &w)
+	}
+	if err == nil {
+		_, err = k.keyring.CheckWebRoot(w)
+	}
+	if err == nil {
+		k.webRoot.Store(&w)
+	} else if !errors.Is(err, fs.ErrNotExist) {
+		k.log.Warn("stored root certificate of the web authority is unreadable; requesting it again", zap.Error(err))
+	}
+}
+
+// WebRoot returns the web authority's root certificate, or nil if it is unknown.
+func (k *Keeper) WebRoot() []byte {
+	if w := k.webRoot.Load(); w != nil {
+		return w.DER
+	}
+	return nil
+}
+
+// openWebAuthority creates the county's web authority at the station that has the county's authority, for the domain
+// of that station's URL.
+func (k *Keeper) openWebAuthority() {
+	k.loadWebRoot()
+	domain, ok := strings.CutPrefix(config.HostOf(k.cfg.URL), string(k.self.Station)+".")
+	if k.authority == nil || k.cfg.Demo || !ok {
+		return
+	}
+	if _, err := k.authority.WebAuthority(); !errors.Is(err, fs.ErrNotExist) {
+		return
+	}
+	if _, err := k.authority.CreateWebAuthority(domain, false); err != nil {
+		k.log.Warn("web authority not created", zap.Error(err))
+		return
+	}
+	k.log.Info("web authority created", zap.String("domain", domain))
+}

@@ -1,0 +1,71 @@
+package certs
+
+import (
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/host/acme"
+	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/host/monitor"
+)
+
+// report registers what an operator sees of the certificates.
+func (k *Keeper) report() {
+	k.monitor.Warn(k.warnings)
+	k.monitor.Trouble(k.troubles)
+	k.monitor.Include("certificates.json", func() any { return k.Certificates() })
+	k.monitor.Hide(hideSecrets)
+	k.monitor.Gauge("hive_certificate_expires_seconds", "Until when the certificate that browsers see is good, as Unix time; 0: there is none.", func() float64 {
+		if shown := k.Shown(); shown != nil {
+			return float64(shown.NotAfter.Unix())
+		}
+		return 0
+	})
+	ofEach := func(name, help string, value func(Status) float64) {
+		k.monitor.Gauges(name, help, []string{"use", "name"}, func(sample monitor.Sample) {
+			for _, s := range slices.Concat(k.ownCertificates(), k.handedOutCertificates()) {
+				sample(value(s), string(s.Use), s.Name)
+			}
+		})
+	}
+	ofEach("hive_certificate_not_after_seconds", "When a certificate ends, as Unix time, by use (web, mesh, webroot, other) and name; 0: it cannot be read.", func(s Status) float64 {
+		if s.Error != "" {
+			return 0 // a file that cannot be read raises the same alarm as an expired certificate
+		}
+		return float64(time.Time(s.Until).Unix())
+	})
+	ofEach("hive_certificate_overdue", "1 if a certificate cannot be read, or has less than 30 days and less than a quarter of its life left.", func(s Status) float64 {
+		return monitor.Flag(s.Soon || s.Error != "")
+	})
+}
+
+// warnings lists what prevents people from opening this station in a browser, and certificates that were not renewed.
+func (k *Keeper) warnings() []alerts.Text {
+	out := slices.Concat(k.certificate.warnings(), k.expiryWarnings())
+	if k.acme != nil {
+		return append(out, k.acmeWarnings()...)
+	}
+	if !k.cfg.Demo && !config.IsLoopback(k.cfg.HTTP) && k.Shown() == nil && len(k.certificate.warnings()) == 0 {
+		out = append(out, k.certificate.missingWarning())
+	}
+	return out
+}
+
+// Until returns when the first of this station's own certificates ends.
+func (k *Keeper) Until() (first time.Time) {
+	for _, s := range k.ownCertificates() {
+		if until := time.Time(s.Until); s.Use != UseWebRoot && (first.IsZero() || until.Before(first)) {
+			first = until
+		}
+	}
+	return first
+}
+
+// hideSecrets takes out the path of the ACME directory, which may hold a password, and the contact, which is personal data.
+func hideSecrets(cfg *config.Station) {
+	cfg.Certificate.ACME = acme.Authority(cfg.Certificate.ACME)
+	if cfg.Certificate.ACMEEmail != "" {
+		cfg.Certificate.ACMEEmail = monitor.LeftOut
+	}
+}

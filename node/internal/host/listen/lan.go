@@ -1,0 +1,137 @@
+package listen
+
+import (
+	"context"
+	"net"
+	"net/http"
+	"net/netip"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/host/monitor"
+)
+
+// Limits of the listener for inputs.
+const (
+	// maxLANConns is two for each input that a station may have. One device gets only maxPeerConns of them, so that a camera
+	// that never hangs up leaves room for the buttons.
+	maxLANConns, maxPeerConns = 2 * alerts.MaxStationInputs, 32
+	// lanRequestTime limits a whole request and its answer. The handler allows less.
+	lanRequestTime = time.Minute
+	// lanIdleTime outlasts the 10 seconds between a camera's heartbeats.
+	lanIdleTime  = 30 * time.Second
+	maxLANHeader = 8 << 10
+)
+
+// LAN is the listener on the station's own network, for devices that speak only plain HTTP. It shares no handler with Server.
+type LAN struct {
+	addr   string // empty: it is off
+	listen Func
+	log    *zap.Logger
+	port   atomic.Pointer[port] // nil: it was not tried
+
+	mu     sync.Mutex
+	conns  int
+	byPeer map[netip.Addr]int
+}
+
+// NewLAN returns the listener for addr, which is the key inputs.listen. It opens nothing before Serve.
+func NewLAN(addr string, listen Func, mon *monitor.Monitor) *LAN {
+	l := &LAN{addr: addr, listen: listen, log: mon.Log().Named("inputs"), byPeer: map[netip.Addr]int{}}
+	mon.Warn(l.warnings)
+	mon.Trouble(l.troubles)
+	return l
+}
+
+// Serve answers with h until stop is called. An address that does not open is tried again in the background.
+func (l *LAN) Serve(h http.Handler) (stop func() error) {
+	if l.addr == "" {
+		return func() error { return nil }
+	}
+	server := &http.Server{
+		Handler: h, ReadHeaderTimeout: headerTimeout, ReadTimeout: lanRequestTime, WriteTimeout: lanRequestTime, IdleTimeout: lanIdleTime,
+		MaxHeaderBytes: maxLANHeader, ConnState: l.admit, ErrorLog: zap.NewStdLog(l.log),
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var wg sync.WaitGroup
+	keepTrying(ctx, &wg, func() bool {
+		open, err := l.listen("tcp", l.addr)
+		if err != nil {
+			if l.port.Swap(&port{err: err}) == nil {
+				l.log.Warn("address for inputs cannot be opened; retrying", zap.Error(err))
+			}
+			return false
+		}
+		l.port.Store(&port{addr: open.Addr().String()})
+		wg.Go(func() { _ = server.Serve(open) }) // ends with the server
+		return true
+	})
+	return func() error {
+		cancel()
+		defer wg.Wait()
+		return shutDown(server)
+	}
+}
+
+// admit counts connections. Before anything is read, it closes one too many, and one from outside: a router may forward the port.
+func (l *LAN) admit(c net.Conn, state http.ConnState) {
+	from, _ := netip.ParseAddrPort(c.RemoteAddr().String()) // the zero address is not admitted
+	peer := from.Addr().Unmap()
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	switch state {
+	case http.StateNew:
+		l.conns++
+		l.byPeer[peer]++
+		near := peer.IsPrivate() || peer.IsLinkLocalUnicast() || peer.IsLoopback()
+		if !near || l.conns > maxLANConns || l.byPeer[peer] > maxPeerConns {
+			c.Close()
+		}
+	case http.StateClosed:
+		l.conns--
+		if l.byPeer[peer]--; l.byPeer[peer] == 0 {
+			delete(l.byPeer, peer)
+		}
+	}
+}
+
+// URL returns http://IP:PORT as a device is to use it. It is empty while the listener is not open, or the machine has no private address.
+func (l *LAN) URL() string {
+	p := l.port.Load()
+	if p == nil {
+		return ""
+	}
+	at, err := netip.ParseAddrPort(p.addr)
+	if err != nil {
+		return ""
+	}
+	ip := at.Addr().Unmap()
+	if ip.IsUnspecified() {
+		if ip = lanAddress(machineAddresses()); !ip.IsValid() { // asked each time, since DHCP may change it
+			return ""
+		}
+	}
+	return "http://" + netip.AddrPortFrom(ip, at.Port()).String()
+}
+
+func (l *LAN) warnings() []alerts.Text {
+	if p := l.port.Load(); p != nil && p.err != nil {
+		return []alerts.Text{alerts.Textf("inputs.listen：设备接入的地址打不开（%v）。请关掉占用该端口的程序，或在 station.yaml 里改正地址",
+			"inputs.listen: its address does not open: %v; end what uses that port, or correct it in station.yaml", p.err)}
+	}
+	return nil
+}
+
+func (l *LAN) troubles() []monitor.Trouble {
+	if p := l.port.Load(); p == nil || p.err == nil {
+		return nil
+	}
+	return []monitor.Trouble{{Code: "inputs_not_listening", Text: alerts.Text{
+		Zh: "设备接入的局域网端口打不开，摄像机等设备报不了警。请检查网线，并请技术人员核对 station.yaml 里的 inputs.listen：地址是不是本机的，端口有没有被占用。",
+		En: "The listener for inputs does not open, so cameras on the station's network cannot raise alerts. Check the cable, and that inputs.listen in station.yaml names this machine's address and a free port.",
+	}}}
+}

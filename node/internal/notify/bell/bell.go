@@ -1,0 +1,254 @@
+// Package bell has what all ways to ring a telephone share: what a message says, when it is over for a person, and how an answer
+// becomes an event. Packages push and notify decide whom to ring, and send.
+//
+// The rule not to break: a message cannot be deleted from a telephone. It has the standard clue card of its category and the
+// name of the village, and nothing that anybody wrote.
+package bell
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/cluster/trust"
+	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/county/audience"
+	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/incident/submit"
+	"hivemesh/node/internal/incident/view"
+)
+
+const (
+	// maxAnswers limits how often a person may change his answer to one incident by telephone: each is in the record for years.
+	maxAnswers = 10
+	// pagesKeptFor is how long the address of a village's pages is remembered: finding it looks at every station.
+	pagesKeptFor = 10 * time.Second
+)
+
+// Config is what a Bell is made of.
+type Config struct {
+	Self    trust.Who
+	Now     func() time.Time // the county's time
+	Keyring *trust.Keyring
+	County  *county.County
+	People  *people.Registry
+	View    *view.View
+	Door    *submit.Door
+	// PagesOf returns the address at which the people of a home station open their pages, or "".
+	PagesOf func(home alerts.StationID) string
+}
+
+// Bell is one station's. Its users reach the rooms below through it.
+type Bell struct {
+	Config
+
+	mu      sync.Mutex
+	pages   map[alerts.StationID]string // cache of PagesOf
+	pagesAt time.Time
+}
+
+// New returns the bell of a station.
+func New(cfg Config) *Bell { return &Bell{Config: cfg} }
+
+// Listener returns a person as alarms see him, without a position; he has no roles if he has left.
+func (b *Bell) Listener(id alerts.PersonID) alerts.Listener {
+	p, _ := b.People.Person(id)
+	who := audience.Person(p)
+	who.Person, who.Station, who.Kind = id, b.Self.Station, b.Self.Kind
+	return who
+}
+
+// Trusted reports whether a station is a post or centre, by its certificate.
+func (b *Bell) Trusted(s alerts.StationID) bool {
+	kind, _ := b.Keyring.Kind(s)
+	return kind.Trusted()
+}
+
+// SummonsFor returns what a person has not answered by now.
+func (b *Bell) SummonsFor(i *alerts.Incident, who alerts.Listener) (alerts.Summons, bool) {
+	return b.County.Rules().SummonsFor(i, who, b.Now())
+}
+
+// Key names a summons among those of its incident, alike at every station.
+func Key(s alerts.Summons) string {
+	if !s.Event.IsZero() {
+		return "a" + s.Event.Short()
+	}
+	return strconv.Itoa(s.Wave)
+}
+
+// callOf returns the call for support that a Key names, or nil.
+func callOf(i *alerts.Incident, key string) *alerts.Support {
+	named := func(e alerts.Hash) bool { return Key(alerts.Summons{Event: e}) == key }
+	for k, s := range i.Support {
+		if named(s.Event) || slices.ContainsFunc(s.Twins, named) {
+			return &i.Support[k]
+		}
+	}
+	return nil
+}
+
+// RefusesCall reports whether a Key names a call for support to which the person has said that he cannot go.
+func RefusesCall(i *alerts.Incident, who alerts.PersonID, key string) bool {
+	call := callOf(i, key)
+	if call == nil {
+		return false
+	}
+	refusal, _ := i.SupportReply(who, call, false)
+	return refusal == nil
+}
+
+// SupportOver reports whether nobody in i needs support any more. Its alarm may go on.
+func (b *Bell) SupportOver(i *alerts.Incident) bool { return i.MergeTarget(b.View.Shown).SupportOver() }
+
+// Revision changes when the desk corrects what or where an incident is.
+func Revision(i *alerts.Incident) string {
+	if at := i.Raised.Place.Point; at != nil && i.Original != nil {
+		if was := i.Original; was.Category != i.Raised.Category || was.Place.Point == nil || *was.Place.Point != *at {
+			return alerts.Hash(sha256.Sum256(fmt.Append(nil, i.Raised.Category, *at))).Short()
+		}
+	}
+	return ""
+}
+
+// Ending is why somebody who was summoned is not needed any more, in the words that he is sent.
+type Ending string
+
+// The endings. The empty one is none.
+const (
+	StoodDown Ending = "报警已解除，请返回。"
+	Cancelled Ending = "已取消，不用去了。"
+	Enough    Ending = "人手已够，不用去了。"
+	SaidFine  Ending = "本人已报平安。还要不要去，请问派出所。"
+	Settled   Ending = "支援请求已结束，不用去支援了。"
+	Done      Ending = "-" // the work is over, and he is sent nothing
+)
+
+// EndingFor returns why it is over for a person who was summoned to i, by its alarm or else by an assignment or a call for
+// support. After a merge the other incident decides.
+func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) Ending {
+	i = i.MergeTarget(b.View.Shown)
+	_, spare := i.ReleasedAsSurplus(who.Person)
+	mayBeHidden := len(i.Corrections) > 0 || alarm && len(who.Roles) > 0 // by the desk, new rules or a merge
+	switch {
+	case alarm && !i.AlarmOpen(), mayBeHidden && b.County.Rules().ClassOf(who.Subject, i) == "":
+		return StoodDown
+	case i.Status == alerts.StatusCancelled, i.Status == alerts.StatusVoid:
+		return Cancelled
+	case i.Status.Closed() && len(i.Support) > 0 && i.Answers[who.Person].Step != alerts.KindOnScene:
+		return StoodDown
+	case i.Status.Closed():
+		return Done
+	case !alarm && i.SupportOver() && !slices.ContainsFunc(i.Assigned, func(a alerts.Assignment) bool { return a.Person == who.Person }):
+		if i.AllSaidFine() == nil {
+			return Settled
+		}
+		return SaidFine
+	case spare:
+		if _, again := b.SummonsFor(i, who); !again {
+			return Enough
+		}
+	}
+	return ""
+}
+
+// OpenAlarms returns the open incidents whose alarm has not ended.
+func (b *Bell) OpenAlarms() []*alerts.Incident {
+	return slices.DeleteFunc(b.View.Open(), func(i *alerts.Incident) bool { return !i.AlarmOpen() })
+}
+
+// EndingWords returns what a person is told of an ending. Two incidents may have the same title, so it has the number; and
+// somebody who is on his way to another one, or is still called by one that reads the same, must not be sent home.
+// alarms is the result of OpenAlarms.
+func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID, alarms []*alerts.Incident) string {
+	for _, other := range alarms {
+		if e == StoodDown && other.Answers[who].Coming() && other.ID != i.MergeTarget(b.View.Shown).ID {
+			return "这一起已解除" + Numbered(i) + "。您答应前往的另一起" + Numbered(other) + "仍在进行。"
+		}
+	}
+	if other := b.stillOpen(i, who, alarms); other != nil && e == StoodDown {
+		return "这一起已解除" + Numbered(i) + "。另一起" + Numbered(other) + "还没有解除。"
+	}
+	return string(e) + Numbered(i)
+}
+
+// ErrTooOften refuses an answer that was changed maxAnswers times.
+var ErrTooOften = errors.New("the answer was changed too often")
+
+// Answer records that a person is going to an incident, or is not. Saying the same again changes nothing. way is how the answer
+// came, and key is the Key of the summons that it answers. Errors: ErrTooOften, and those of the door.
+func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incident, going bool, way, key string) error {
+	i = i.MergeTarget(b.View.Shown)
+	id, step := who.Person, alerts.KindDeclined
+	if going {
+		step = alerts.KindAccepted
+	}
+	if err := b.County.Rules().May(who.Subject, alerts.Action(step), i); err != nil {
+		return err
+	}
+	body, mark := &alerts.Responded{Step: step}, ""
+	s, summoned := b.SummonsFor(i, who)
+	askedAnew := summoned && callOf(i, Key(s)) == nil
+	a := i.Answers[id]
+	repeats := a.Step == step || going && a.Coming()
+	if call := callOf(i, key); call != nil && (call.Fine == nil || a.Coming()) {
+		body, mark = i.SupportReply(id, call, going)
+	} else if repeats && !askedAnew {
+		body = nil
+	}
+	if body == nil {
+		return nil
+	}
+	before := 0
+	for _, l := range i.Log {
+		if l.Event.Actor == id && l.Event.BellWay() != "" {
+			before++
+		}
+	}
+	if before >= maxAnswers {
+		return ErrTooOften
+	}
+	_, err := b.Door.Do(ctx, who.Subject, i.ID, alerts.BellClientID(way, before)+mark, nil, body)
+	return err
+}
+
+// Link returns the address that opens an incident on the page of somebody whose home is a station; "": there is none. It signs
+// nobody in.
+func (b *Bell) Link(home alerts.StationID, in alerts.IncidentID) string {
+	return b.link(home, "/patrol#"+alerts.Number(in))
+}
+
+// PatrolLink is like Link, for the first page.
+func (b *Bell) PatrolLink(home alerts.StationID) string { return b.link(home, "/patrol") }
+
+// StationsLink is like Link, for the admins' page of stations.
+func (b *Bell) StationsLink(home alerts.StationID) string { return b.link(home, "/admin#health.tab") }
+
+func (b *Bell) link(home alerts.StationID, path string) string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if time.Since(b.pagesAt) > pagesKeptFor {
+		b.pages, b.pagesAt = map[alerts.StationID]string{}, time.Now()
+	}
+	url, known := b.pages[home]
+	if !known {
+		url = strings.TrimSuffix(b.PagesOf(home), "/")
+		b.pages[home] = url
+	}
+	if url == "" {
+		return ""
+	}
+	return url + path
+}
+
+// IsLandline reports whether a plain number takes no texts: it has an area code, or is a local one of seven or eight digits.
+func IsLandline(number string) bool {
+	return strings.HasPrefix(number, "0") && !strings.HasPrefix(number, "00") || len(number) == 7 || len(number) == 8
+}

@@ -1,0 +1,94 @@
+package bell
+
+import (
+	"strings"
+
+	"hivemesh/alerts"
+	"hivemesh/node/internal/incident/upkeep"
+	"hivemesh/node/internal/notify/asked"
+)
+
+// The first words of a message tell a real alarm from a drill.
+const (
+	alarmMark = "【蜂巢报警】"
+	taskMark  = "【蜂巢任务】"
+	drillMark = "【演练】"
+	// policeMatter is all that is said of a discreet incident.
+	policeMatter = "警情"
+)
+
+// Going confirms that somebody's acceptance is kept. No message has the exact place.
+const Going = "已记下您前往，注意安全。具体地点请看巡防页面，或问派出所。"
+
+// Notice is what a telephone, a group or a duty number is told of an incident.
+type Notice struct {
+	Mark   string
+	What   string // and where
+	Advice string // what to do and what not, in whole sentences; may be empty
+}
+
+// Title is how later messages name the incident.
+func (n Notice) Title() string { return n.Mark + n.What }
+
+// NoticeOf uses the category's card, not the incident's: the desk may have written a description of somebody into that.
+func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
+	rules, n := b.County.Rules(), Notice{Mark: alarmMark, What: policeMatter}
+	switch {
+	case i.Raised.Drill:
+		n.Mark = drillMark
+	case len(i.Waves)+len(i.Support) == 0:
+		n.Mark = taskMark
+	}
+	if i.IsTrouble() {
+		card := upkeep.CardOf(i)
+		n.What, n.Advice = card.What+"（"+b.County.Entry(i.Home()).Name+"）", card.Do+"。"
+		return n
+	}
+	if rules.Discreet(i) {
+		return n
+	}
+	card := rules.CategoryOf(i).Card
+	n.What = card.What
+	if a := b.County.Territory().AreaOf(i.Raised.Place); a != nil {
+		n.What += "（" + a.Name + "）"
+	}
+	for _, line := range []string{card.Do, card.Dont} {
+		if line != "" {
+			n.Advice += strings.TrimSuffix(line, "。") + "。"
+		}
+	}
+	if i.Unconfirmed() {
+		n.Advice = "待核实。" + n.Advice
+	}
+	return n
+}
+
+// Numbered names an incident by the last digits of its number, as screens do.
+func Numbered(i *alerts.Incident) string { return "（#" + alerts.Number(i.ID)[4:] + "）" }
+
+// For returns the notice for one summons: its mark tells a person that he himself is meant.
+func (n Notice) For(s alerts.Summons) Notice {
+	switch {
+	case s.Missed:
+		n.Mark, n.Advice = n.Mark+"同事到点没报平安，请支援：", ""
+	case s.Support:
+		n.Mark, n.Advice = n.Mark+"同事请求支援：", "" // the card's advice is for the matter, not for a colleague in danger
+	case !s.Event.IsZero():
+		n.Mark += "派你前往："
+	case s.ByName:
+		n.Mark += "点名请你："
+	}
+	return n
+}
+
+// Asking is the title of a message to somebody who is asked, and not summoned.
+func (n Notice) Asking(why asked.Reason) string {
+	words := [...]string{asked.Turn: "请您来办：", asked.Mediation: "请您调解：", asked.Referral: "转给您单位：", asked.Reopening: "要重办：", asked.Trouble: "站点故障："}
+	if n.Mark == alarmMark {
+		n.Mark = taskMark
+	}
+	return n.Mark + words[why] + n.What
+}
+
+// Correction is the title of a message about a corrected category or place.
+func (n Notice) Correction() string { return n.Mark + "事由或地点已更正：" + n.What }
