@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/office/losses"
 )
 
 // ConfigView is the text of the rules or territory in force.
@@ -41,9 +40,6 @@ type ConfigLosses struct {
 
 // CodeTakesAway is the code of the problem that refuses a change until its losses are confirmed.
 const CodeTakesAway = "takes_away"
-
-// Loss is one thing that new rules or a new territory take away.
-type Loss = losses.Loss
 
 // SetConfigRequest is the body of POST /v1/rules and POST /v1/territory.
 type SetConfigRequest struct {

@@ -83,8 +83,8 @@ func (o *Office) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte)
 }
 
 // lostPushes names those whose push address would end because its maker may no longer invite them.
-func (o *Office) lostPushes(by alerts.Subject, next *county.Proposal) []losses.Loss {
-	l := losses.Loss{
+func (o *Office) lostPushes(by alerts.Subject, next *county.Proposal) []api.Loss {
+	l := api.Loss{
 		Kind: "push",
 		What: alerts.Textf("别人替这些人添加的推送地址将作废，锁屏后可能叫不到", "push addresses that others made for these people end, so their locked phones may not ring"),
 		Do:   alerts.Textf("先请本人在自己手机的巡防页面上确认推送地址", "first have them confirm the addresses on their own phones"),
@@ -93,7 +93,7 @@ func (o *Office) lostPushes(by alerts.Subject, next *county.Proposal) []losses.L
 		if len(u.Makers) == 0 {
 			continue // she loses her last role, which another loss says
 		}
-		one := losses.Loser{ID: u.Person}
+		one := api.Loser{ID: u.Person}
 		if p, _ := o.people.Person(u.Person); by.Has(alerts.Admin) {
 			one.Name = p.Name
 		}
@@ -102,7 +102,7 @@ func (o *Office) lostPushes(by alerts.Subject, next *county.Proposal) []losses.L
 	if len(l.People) == 0 {
 		return nil
 	}
-	return []losses.Loss{l}
+	return []api.Loss{l}
 }
 
 // countyFor returns all that this station knows of the county, to compare a change with.

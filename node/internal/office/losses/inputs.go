@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // namedInputs is how many inputs one loss names: a county may have thousands.
@@ -34,7 +35,7 @@ func (x *comparison) inputCategories() {
 			continue
 		}
 		if ids, names := x.inputs(func(s alerts.InputSettings) bool { return s.Category == id }); ids != "" {
-			x.add(Loss{
+			x.add(api.Loss{
 				Kind: "category", ID: id + ".inputs." + ids,
 				What: alerts.Textf("这些设备不能再按“%s”报警，将改按“%s”报警：%s", "these inputs can no longer raise %s, and will raise %s instead: %s",
 					x.Rules.Categories[id].Name, x.rules.Categories[instead].Name, names),
@@ -47,7 +48,7 @@ func (x *comparison) inputCategories() {
 // stationInputs adds the inputs of a station that is removed.
 func (x *comparison) stationInputs(id alerts.StationID, name string) {
 	if ids, names := x.inputs(func(s alerts.InputSettings) bool { return s.Station == id }); ids != "" {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "station", ID: string(id) + ".inputs." + ids,
 			What: alerts.Textf("%s的这些设备将没有站点，不能报警：%s", "these inputs of %s will have no station, and can raise nothing: %s", name, names),
 			Do:   alerts.Textf("先在“设备接入”里把它们改到别的站点，或者停用", "first move them to another station (hive inputs edit NAME --move-to), or revoke them"),

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // County is what a change is compared with.
@@ -56,68 +57,9 @@ type Cell struct {
 	Followed  bool     // its incidents are among County.Incidents
 }
 
-// Loss is one thing that a change takes away.
-type Loss struct {
-	Kind      string      `json:"kind" enum:"role,skill,action,category,question,seal,texts,keep,area,bounds,workers,township,station,round,orphaned,sealed,unchecked,sign_in,push"`
-	ID        string      `json:"id,omitempty" doc:"of the role, category, area and so on"`
-	What      alerts.Text `json:"what"`
-	Do        alerts.Text `json:"do" doc:"how to avoid the loss"`
-	People    []Loser     `json:"people,omitempty"`
-	Incidents []string    `json:"incidents,omitempty" doc:"numbers of unfinished incidents; never of sealed ones"`
-}
-
-// Loser is a person who loses something.
-type Loser struct {
-	ID   alerts.PersonID `json:"id"`
-	Name string          `json:"name,omitempty" doc:"for admins only"`
-}
-
-// Lines returns the loss as lines for people to read, with at most so many people and incidents; 0: all.
-func (l Loss) Lines(most int) alerts.Text {
-	said := alerts.Textf("- %s", "- %s", l.What)
-	if len(l.People) > 0 {
-		said = alerts.Textf("%[1]s\n    人员：%[2]s", "%[1]s\n    people: %[3]s", said, shorten(l.names("%[1]s"), most), shorten(l.names("%s (%s)"), most))
-	}
-	if len(l.Incidents) > 0 {
-		said = alerts.Textf("%s\n    警情：%s", "%s\n    incidents: %s", said, shorten(l.Incidents, most))
-	}
-	return alerts.Textf("%s\n    → %s", "%s\n    → %s", said, l.Do)
-}
-
-// Describe is Lines in both languages at once, for a reader whose language is not known.
-func (l Loss) Describe(most int) string {
-	lines := []string{"- " + l.What.Zh, "  " + l.What.En}
-	if len(l.People) > 0 {
-		lines = append(lines, "    人员 people: "+shorten(l.names("%s (%s)"), most).En)
-	}
-	if len(l.Incidents) > 0 {
-		lines = append(lines, "    警情 incidents: "+shorten(l.Incidents, most).En)
-	}
-	return strings.Join(append(lines, "    → "+l.Do.Zh, "    → "+l.Do.En), "\n")
-}
-
-// names formats the name and id of each person; the id stands alone where the name is withheld.
-func (l Loss) names(format string) []string {
-	names := make([]string, len(l.People))
-	for k, p := range l.People {
-		names[k] = string(p.ID)
-		if p.Name != "" {
-			names[k] = fmt.Sprintf(format, p.Name, p.ID)
-		}
-	}
-	return names
-}
-
-func shorten(list []string, most int) alerts.Text {
-	if most == 0 || len(list) <= most {
-		return alerts.Text{Zh: strings.Join(list, "、"), En: strings.Join(list, ", ")}
-	}
-	return alerts.Textf("%s……（另有 %d 个）", "%s … (+%d)", shorten(list[:most], 0), len(list)-most)
-}
-
 // Confirmation returns the code with which an admin accepts these losses of this text. It changes with the things and people
 // named, but not with the incidents: in a busy county those change faster than anybody reads.
-func Confirmation(text []byte, list []Loss) string {
+func Confirmation(text []byte, list []api.Loss) string {
 	h := sha256.New()
 	h.Write(text)
 	for _, l := range list {
@@ -135,7 +77,7 @@ type comparison struct {
 	rules     *alerts.Rules     // after the change
 	territory *alerts.Territory // after the change
 
-	list     []Loss
+	list     []api.Loss
 	sealed   map[*alerts.Incident]bool // those that may not be listed
 	removals bool                      // something disappears that an incident may name
 }
@@ -150,27 +92,27 @@ func compare(c County, rules *alerts.Rules, territory *alerts.Territory) *compar
 	return x
 }
 
-func (x *comparison) add(l Loss) { x.list = append(x.list, l) }
+func (x *comparison) add(l api.Loss) { x.list = append(x.list, l) }
 
 // addIfFelt adds a loss only if it names somebody or something.
-func (x *comparison) addIfFelt(l Loss) {
+func (x *comparison) addIfFelt(l api.Loss) {
 	if len(l.People)+len(l.Incidents) > 0 {
 		x.add(l)
 	}
 }
 
 // people returns those who lose something, by id. People whose roles are all over lose nothing.
-func (x *comparison) people(loses func(Person) bool) (out []Loser) {
+func (x *comparison) people(loses func(Person) bool) (out []api.Loser) {
 	for _, p := range x.People {
 		if loses(p) && x.holds(p, func(alerts.Grant) bool { return true }) {
-			one := Loser{ID: p.ID}
+			one := api.Loser{ID: p.ID}
 			if x.Admin.Has(alerts.Admin) {
 				one.Name = p.Name
 			}
 			out = append(out, one)
 		}
 	}
-	slices.SortFunc(out, func(a, b Loser) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(out, func(a, b api.Loser) int { return cmp.Compare(a.ID, b.ID) })
 	return out
 }
 
@@ -179,7 +121,7 @@ func (x *comparison) holds(p Person, is func(alerts.Grant) bool) bool {
 	return slices.ContainsFunc(p.Grants, func(g alerts.Grant) bool { return (g.Until.IsZero() || g.Until.After(x.Now)) && is(g) })
 }
 
-func (x *comparison) holders(is func(alerts.Grant) bool) []Loser {
+func (x *comparison) holders(is func(alerts.Grant) bool) []api.Loser {
 	return x.people(func(p Person) bool { return x.holds(p, is) })
 }
 
@@ -194,10 +136,10 @@ func (x *comparison) incidents(affected func(*alerts.Incident) bool) (numbers []
 }
 
 // result ends the list with what cannot be named.
-func (x *comparison) result() []Loss {
+func (x *comparison) result() []api.Loss {
 	// All or none, and no number: otherwise trying one village or category after the other would tell of a sealed incident.
 	if len(x.sealed) > 0 && (x.removals || len(x.list) > 0) {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "sealed",
 			What: alerts.Textf("另有未办完的保密警情可能受影响，不予列出", "unfinished sealed incidents may be affected, and are not listed"),
 			Do:   alerts.Textf("请调度员在更改后查看这些警情", "ask a dispatcher to look at them after the change"),
@@ -210,7 +152,7 @@ func (x *comparison) result() []Loss {
 		}
 	}
 	if len(unseen) > 0 && (x.removals || len(x.list) > 0) {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "unchecked",
 			What: alerts.Textf("本站不保存%[2]s的警情，未能核对", "this station does not hold the incidents of the cells %[1]s, so they were not checked",
 				strings.Join(unseen, ", "), cmp.Or(strings.Join(townships, "、"), "其他片区")),
@@ -223,4 +165,12 @@ func (x *comparison) result() []Loss {
 // keepID is the remedy for something that only got another id.
 func keepID(old, now string) alerts.Text {
 	return alerts.Textf("看来只是编号改成了 %[2]s：请在文件中保留原编号 %[1]s，名称可以改", "only its id seems to have changed, to %[2]s: keep the id %[1]s in the file; its name may change", old, now)
+}
+
+// shorten joins the first limit names, and counts the others; 0: all.
+func shorten(names []string, limit int) alerts.Text {
+	if limit == 0 || len(names) <= limit {
+		return alerts.Text{Zh: strings.Join(names, "、"), En: strings.Join(names, ", ")}
+	}
+	return alerts.Textf("%s……（另有 %d 个）", "%s … (+%d)", shorten(names[:limit], 0), len(names)-limit)
 }

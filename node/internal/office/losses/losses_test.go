@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
+	"hivemesh/node/api"
 	"hivemesh/node/textfile"
 )
 
@@ -97,7 +98,7 @@ func testCounty() County {
 }
 
 // summary is one line for each loss: kind, id, people and the last digit of incidents.
-func summary(t *testing.T, list []Loss) (out []string) {
+func summary(t *testing.T, list []api.Loss) (out []string) {
 	t.Helper()
 	for _, l := range list {
 		line := strings.TrimSpace(l.Kind + " " + l.ID)
@@ -258,7 +259,7 @@ func TestCellsThatAreNotHeldHereAreNamed(t *testing.T) {
 }
 
 func TestAConfirmationCoversTheTextAndThePeopleThatWereShown(t *testing.T) {
-	shown := []Loss{{Kind: "area", ID: "a", People: []Loser{{ID: "desk"}}}}
+	shown := []api.Loss{{Kind: "area", ID: "a", People: []api.Loser{{ID: "desk"}}}}
 	code := Confirmation([]byte("text"), shown)
 	if Confirmation([]byte("other"), shown) == code {
 		t.Error("it confirms another text")
@@ -266,7 +267,7 @@ func TestAConfirmationCoversTheTextAndThePeopleThatWereShown(t *testing.T) {
 	if shown[0].Incidents = []string{"1"}; Confirmation([]byte("text"), shown) != code {
 		t.Error("a new incident voids it")
 	}
-	if shown[0].People = append(shown[0].People, Loser{ID: "new"}); Confirmation([]byte("text"), shown) == code {
+	if shown[0].People = append(shown[0].People, api.Loser{ID: "new"}); Confirmation([]byte("text"), shown) == code {
 		t.Error("it confirms the loss of somebody who was not shown")
 	}
 }

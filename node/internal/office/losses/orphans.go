@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // staff is who may do what under one version of rules and territory. It has one person for each set of grants.
@@ -86,7 +87,7 @@ func nextKinds(status alerts.Status) []alerts.Kind {
 // orphans adds the incidents whose next step somebody can take today, and nobody afterwards.
 func (x *comparison) orphans() {
 	before, after := x.staff(x.Rules, x.Territory), x.staff(x.rules, x.territory)
-	x.addIfFelt(Loss{
+	x.addIfFelt(api.Loss{
 		Kind: "orphaned",
 		What: alerts.Textf("名册中将没有人能看到这些警情或办理它们的下一步", "nobody in the register will be able to see these incidents or take their next step"),
 		Do:   alerts.Textf("先把所需角色给一个人，且不限区域，或先办完这些警情", "first give somebody the role that this takes, for the whole county, or finish these incidents"),
@@ -108,6 +109,6 @@ func (x *comparison) actions() {
 		if k == alerts.KindRulesSet || k == alerts.KindConfigPart {
 			what = alerts.Textf("%s：这次保存后就再也改不回来", "%s: nobody could change the rules again", what)
 		}
-		x.add(Loss{Kind: "action", ID: string(k), What: what, Do: alerts.Textf("让这项操作至少保留一个有人担任的角色，或先把所需的角色给一个人", "keep a role that somebody has under its by")})
+		x.add(api.Loss{Kind: "action", ID: string(k), What: what, Do: alerts.Textf("让这项操作至少保留一个有人担任的角色，或先把所需的角色给一个人", "keep a role that somebody has under its by")})
 	}
 }

@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // OfRules returns what the county loses if next replaces its rules.
-func OfRules(c County, next *alerts.Rules) []Loss {
+func OfRules(c County, next *alerts.Rules) []api.Loss {
 	next = next.After(func() *alerts.Rules { return c.Rules }) // as it would be in force
 	next.Version = c.Rules.Version + 1
 	x := compare(c, next, c.Territory)
@@ -51,7 +52,7 @@ func (x *comparison) roles() {
 		if now.As == old.As {
 			continue
 		}
-		l := Loss{Kind: "role", ID: string(id), People: x.holders(func(g alerts.Grant) bool { return g.Role == id })}
+		l := api.Loss{Kind: "role", ID: string(id), People: x.holders(func(g alerts.Grant) bool { return g.Role == id })}
 		if stays {
 			l.What = alerts.Textf("角色“%[1]s”的权限不再等同于%[5]s，改为等同于%[6]s", "the role %[1]s (%[2]s) no longer counts as %[3]s, but as %[4]s",
 				old.Name, id, old.As, now.As, x.Rules.RoleName(old.As), x.rules.RoleName(now.As))
@@ -80,7 +81,7 @@ func (x *comparison) skills() {
 		if _, stays := x.rules.Skills[id]; stays {
 			continue
 		}
-		x.addIfFelt(Loss{
+		x.addIfFelt(api.Loss{
 			Kind: "skill", ID: id, People: x.people(func(p Person) bool { return slices.Contains(p.Skills, id) }),
 			What: alerts.Textf("技能“%[1]s”被删除；不能再按它呼叫人员", "the skill %s (%s) disappears; nobody can be called by it", x.Rules.Skills[id], id),
 			Do: remedy(id, x.Rules.Skills, x.rules.Skills, func(name alerts.Text) alerts.Text { return name },
@@ -104,7 +105,7 @@ func (x *comparison) category(id string) {
 	if !old.Sealed && now.Sealed {
 		x.removals = true
 		of := func(i *alerts.Incident) bool { return i.Raised.Category == id }
-		x.addIfFelt(Loss{
+		x.addIfFelt(api.Loss{
 			Kind: "seal", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return of(i) || slices.ContainsFunc(i.MergedIncidents, of) }),
 			What: alerts.Textf("类别“%[1]s”改为保密：它已上报的警情也将永久保密，村里和部门不能再办理",
 				"the category %s (%s) becomes sealed: so do its incidents, for good, and villages and departments can no longer work on them", old.Name, id),
@@ -121,7 +122,7 @@ func (x *comparison) category(id string) {
 		return
 	}
 	x.removals = true
-	x.addIfFelt(Loss{
+	x.addIfFelt(api.Loss{
 		Kind: "category", ID: id, Incidents: x.incidents(func(i *alerts.Incident) bool { return i.Raised.Category == id }),
 		What: alerts.Textf("类别“%[1]s”被删除；屏幕不再为它的警情列出问题、步骤和结果，只能由调度台派人办结，它自己的办理时限也改按警情等级的算",
 			"the category %s (%s) disappears; screens no longer offer its questions, steps and outcomes, and a desk has to finish its incidents, by the clocks of their grade", old.Name, id),
@@ -140,7 +141,7 @@ func (x *comparison) responders(id string) {
 		what = alerts.Textf("“%s”将不再报警，不会叫醒任何人", "%s will no longer raise an alarm, and will wake nobody", now.Name)
 	}
 	if callsResponders(x.Rules, old) || len(old.Rings) == 0 && len(now.Rings) > 0 {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "category", ID: id + ".wakes", What: what,
 			Do: alerts.Textf("保留报警范围，并在“叫醒谁”里至少选一种能去现场的人员，如网格员、民警", "keep its rings, and wake at least one role that goes to the scene, such as grid workers or officers"),
 		})
@@ -173,7 +174,7 @@ func (x *comparison) seal(id string, stays bool, do alerts.Text) {
 	} else {
 		what = alerts.Textf("%s；站点 %s 的程序较旧，已上报的警情在那里也将不再保密，请先升级", "%s; the stations %s run an older program and would also unseal incidents already reported: upgrade them first", what, shorten(older, 10))
 	}
-	x.add(Loss{Kind: "seal", ID: id, What: what, Do: do})
+	x.add(api.Loss{Kind: "seal", ID: id, What: what, Do: do})
 }
 
 // outcome adds the incidents that were reported as done with an outcome with which they can no longer be resolved.
@@ -182,7 +183,7 @@ func (x *comparison) outcome(category string, old alerts.Outcome, codes []alerts
 		return
 	}
 	x.removals = true
-	x.addIfFelt(Loss{
+	x.addIfFelt(api.Loss{
 		Kind: "category", ID: category + ".codes." + old.ID,
 		What: alerts.Textf("类别“%s”的办结结果“%s”被删除；已按它报告办完的警情，要由调度台另选结果办结",
 			"%s: the outcome “%s” disappears; a desk has to resolve with another what was reported as done with it", x.Rules.Categories[category].Name, old.Name),
@@ -203,7 +204,7 @@ func (x *comparison) question(category string, old alerts.Question, asks []alert
 	gone := func(answer string) bool { return now.ID == "" || offers(old, answer) && !offers(now, answer) }
 	if now.ID == "" || slices.ContainsFunc(old.Choices, func(c alerts.Coded) bool { return gone(c.ID) }) {
 		x.removals = true
-		x.addIfFelt(Loss{
+		x.addIfFelt(api.Loss{
 			Kind: "question", ID: id,
 			What: alerts.Textf("类别“%[1]s”的问题“%[2]s”或它的选项被删除；已有的回答仍会显示，但不能再这样回答", "%s: the question “%s” (%s) or a choice of it disappears; answers already given are still shown, but cannot be given again", name, old.Name, id),
 			Do:   alerts.Textf("等这些警情办完再删除；只改措辞时，规则文件中的编号不要改", "keep it until these incidents are finished; to reword it, keep its id"),
@@ -215,7 +216,7 @@ func (x *comparison) question(category string, old alerts.Question, asks []alert
 	}
 	told := slices.DeleteFunc(slices.Clone(old.Post), func(answer string) bool { return slices.Contains(now.Post, answer) })
 	if len(told) > 0 && len(x.rules.Categories[category].Village) > 0 {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "seal", ID: id,
 			What: alerts.Textf("类别“%[1]s”：对“%[2]s”回答%[5]s的警情，不再对村里保密", "%[1]s: answering “%[2]s” (%[3]s) with %[4]s no longer keeps an incident from its village",
 				name, old.Name, id, strings.Join(told, ", "), choiceNames(old, told)),
@@ -255,14 +256,14 @@ func (x *comparison) texts() {
 		}
 	}
 	if len(wider) > 0 {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "texts", ID: strings.Join(wider, ","),
 			What: alerts.Textf("这些类别的文字将存到更多站点：%s", "more stations will hold what people write of: %s", x.categoryNames(wider)),
 			Do:   alerts.Textf("不要改动规则文件中“文字保存在哪些站点”的设置", "leave texts as it was; hive rules explain shows who holds what"),
 		})
 	}
 	if len(sooner) > 0 {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "keep", ID: strings.Join(sooner, ","),
 			What: alerts.Textf("这些类别已归档警情的文字和照片将提前删除，无法恢复：%s", "words and photos of archived incidents will be deleted sooner, for good, of: %s", x.categoryNames(sooner)),
 			Do:   alerts.Textf("不要缩短这些类别的保存年限", "leave these categories their keep"),

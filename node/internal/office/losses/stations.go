@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // farMove is the distance in metres from which a corrected place changes which alarms a village hears first: the first ring of
@@ -46,7 +47,7 @@ func CheckHomes(c County, before, after []alerts.ListedStation) error {
 
 // OfStations returns what the county loses if the list of villages and stations after replaces before. The list has
 // passed CheckHomes.
-func OfStations(c County, before, after []alerts.ListedStation) []Loss {
+func OfStations(c County, before, after []alerts.ListedStation) []api.Loss {
 	x := compare(c, c.Rules, c.Territory)
 	stays := make(map[alerts.StationID]alerts.ListedStation, len(after))
 	for _, s := range after {
@@ -60,7 +61,7 @@ func OfStations(c County, before, after []alerts.ListedStation) []Loss {
 	var ids, names []string // of those that are removed
 	for _, old := range before {
 		x.People = homes[old.ID]
-		l := Loss{Kind: "station", ID: string(old.ID), People: x.people(func(Person) bool { return true })}
+		l := api.Loss{Kind: "station", ID: string(old.ID), People: x.people(func(Person) bool { return true })}
 		switch now, kept := stays[old.ID]; {
 		case !kept:
 			ids, names = append(ids, l.ID), append(names, name(old))
@@ -79,7 +80,7 @@ func OfStations(c County, before, after []alerts.ListedStation) []Loss {
 		}
 	}
 	if len(ids) > 0 {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "station", ID: strings.Join(ids, ","),
 			What: alerts.Textf("删除 %d 个村庄站点：%s。没有人的家在那里", "%d villages or stations are removed: %s. They are nobody's home", len(ids), alerts.SomeStations(names)),
 			Do:   alerts.Textf("删错了，可在“更改记录”里退回一步", "a removal can be taken back in the history of changes"),

@@ -7,10 +7,11 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // OfTerritory returns what the county loses if next replaces its territory.
-func OfTerritory(c County, next *alerts.Territory) []Loss {
+func OfTerritory(c County, next *alerts.Territory) []api.Loss {
 	x := compare(c, c.Rules, next)
 	for k := range c.Territory.Areas {
 		x.area(&c.Territory.Areas[k])
@@ -37,14 +38,14 @@ func (x *comparison) area(old *alerts.Area) {
 		if len(old.People) == 0 {
 			return
 		}
-		x.addIfFelt(Loss{
+		x.addIfFelt(api.Loss{
 			Kind: "workers", ID: old.ID, People: x.people(func(p Person) bool { return own(p) && !slices.Contains(now.People, p.ID) }),
 			What: alerts.Textf("这些人不再负责%[1]s，不再最先得知那里的事", "these people are no longer responsible for %s (%s), and no longer hear first of what happens there", old.Name, old.ID),
 			Do:   alerts.Textf("保留该区域原有的负责人", "list their ids in the area's property people"),
 		})
 		return
 	}
-	l := Loss{
+	l := api.Loss{
 		Kind: "area", ID: old.ID,
 		What: alerts.Textf("区域“%[1]s”被删除；限于该区域的角色将看不到那里的警情，那里的警情也不再归它的网格员",
 			"the area %s (%s) disappears; roles that are limited to it no longer see its incidents, and these no longer belong to its grid workers", old.Name, old.ID),
@@ -103,7 +104,7 @@ func (x *comparison) bounds() {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(left)) {
-		x.addIfFelt(Loss{
+		x.addIfFelt(api.Loss{
 			Kind: "bounds", ID: id, People: x.holders(func(g alerts.Grant) bool { return g.Area == id }),
 			What: alerts.Textf("%[1]s不再包含 %[3]s；限于该区域的角色将看不到那里的警情", "%s (%s) no longer contains %s; roles that are limited to it no longer see the incidents there",
 				x.Territory.Area(id).Name, id, shorten(left[id], 10)),
@@ -135,7 +136,7 @@ func (x *comparison) townships() {
 			}
 		}
 		if len(users) > 0 {
-			x.add(Loss{
+			x.add(api.Loss{
 				Kind: "township", ID: old.ID,
 				What: alerts.Textf("不再有名为“%[1]s”的乡镇，但以下各处按名称归属于它：%[3]s", "no township is called %[1]s any more, but these cells and stations belong to it by that name: %[2]s",
 					old.Name, shorten(users, 10), shorten(named, 10)),
@@ -159,7 +160,7 @@ func (x *comparison) stations() {
 	}
 	if len(outside) > 0 {
 		slices.Sort(outside)
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "station", ID: strings.Join(outside, ","),
 			What: alerts.Textf("这些站点将不在任何村或网格内，在那里上报的事不归任何网格员：%s", "these stations will stand in no village or grid, so what is reported there belongs to no grid worker: %s", shorten(outside, 30)),
 			Do:   alerts.Textf("把它们所在的村加入文件，或保留其余区域", "add their villages to the file, or keep the other areas"),
@@ -181,7 +182,7 @@ func (x *comparison) rounds() {
 			if a := x.Territory.Area(round.Grid); a != nil {
 				grid = "网格“" + a.Name + "”"
 			}
-			x.add(Loss{
+			x.add(api.Loss{
 				Kind: "round", ID: round.ID,
 				What: alerts.Textf("定期任务“%[3]s”不再发起：辖区中没有%[4]s", "the round %[1]s is no longer raised: the territory has no grid %[2]s",
 					round.ID, round.Grid, x.rules.Categories[round.Category].Name, grid),
@@ -194,7 +195,7 @@ func (x *comparison) rounds() {
 func (x *comparison) townshipRound(round alerts.Round) {
 	named := func(a alerts.Area) bool { return a.Kind == alerts.AreaTownship && a.Name == round.Township }
 	if slices.ContainsFunc(x.Territory.Areas, named) && !slices.ContainsFunc(x.territory.Areas, named) {
-		x.add(Loss{
+		x.add(api.Loss{
 			Kind: "round", ID: round.ID,
 			What: alerts.Textf("定期任务“%[3]s”不再发给各村：辖区中没有%[2]s", "the round %[1]s loses its villages: the territory has no township %[2]s",
 				round.ID, round.Township, x.rules.Categories[round.Category].Name),
