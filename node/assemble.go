@@ -9,7 +9,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
-	"hivemesh/node/internal/county/phones"
+	"hivemesh/node/internal/county/publicurl"
 	"hivemesh/node/internal/county/tokens"
 	"hivemesh/node/internal/fleet/cards"
 	"hivemesh/node/internal/fleet/health"
@@ -21,15 +21,15 @@ import (
 	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/internal/incident/archive"
 	"hivemesh/node/internal/incident/attachments"
-	"hivemesh/node/internal/incident/covered"
 	"hivemesh/node/internal/incident/durability"
 	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/internal/incident/ledger"
+	"hivemesh/node/internal/incident/outage"
 	"hivemesh/node/internal/incident/presence"
 	"hivemesh/node/internal/incident/readlog"
 	"hivemesh/node/internal/incident/scheduler"
+	"hivemesh/node/internal/incident/searchgrid"
 	"hivemesh/node/internal/incident/submit"
-	"hivemesh/node/internal/incident/upkeep"
 	"hivemesh/node/internal/incident/view"
 	"hivemesh/node/internal/inputs"
 	"hivemesh/node/internal/inputs/mqtt"
@@ -42,7 +42,7 @@ import (
 	"hivemesh/node/internal/office/admin"
 	"hivemesh/node/internal/office/changes"
 	"hivemesh/node/internal/office/lists"
-	"hivemesh/node/internal/office/maps"
+	"hivemesh/node/internal/office/mapstore"
 	"hivemesh/node/web"
 )
 
@@ -110,7 +110,7 @@ func (n *Node) newRooms(env Environment) {
 	n.county.OnChange(n.followList)
 	n.durability = durability.New(n.view.QueueChange)
 	n.presence = presence.New(presence.Config{Self: self, Peer: peer, County: n.county, People: n.people, View: n.view, Monitor: n.monitor})
-	n.covered = covered.New(covered.Config{
+	n.covered = searchgrid.New(searchgrid.Config{
 		Self: self.Station, Peer: peer, KindOf: n.keyring.Kind, Rules: n.county.Rules, Person: n.people.Person, Incident: n.view.Shown,
 		Shedding: n.monitor.Shedding,
 	})
@@ -126,7 +126,7 @@ func (n *Node) newRooms(env Environment) {
 		Durability: n.durability, Log: n.log,
 	})
 	n.intake = n.door.NewIntake(peer.Now)
-	n.maps = maps.New(maps.Config{Peer: peer, County: n.county, View: n.view, Door: n.door, Monitor: n.monitor})
+	n.maps = mapstore.New(mapstore.Config{Peer: peer, County: n.county, View: n.view, Door: n.door, Monitor: n.monitor})
 	n.phrases = phrases.New(phrases.Config{
 		Self: self.Station, Trusted: self.Kind.Trusted(), Loudspeaker: len(n.cfg.Notifiers.Loudspeaker) > 0,
 		Peer: peer, County: n.county, Door: n.door, Monitor: n.monitor,
@@ -205,8 +205,8 @@ func (n *Node) newHealth() {
 	})
 }
 
-func (n *Node) phoneFinder() phones.Finder {
-	return phones.Finder{Peer: n.peer, Keyring: n.keyring, Entry: n.county.Entry}
+func (n *Node) phoneFinder() publicurl.Finder {
+	return publicurl.Finder{Peer: n.peer, Keyring: n.keyring, Entry: n.county.Entry}
 }
 
 // newScheduler makes the scheduler, starts the notifiers, and says what else runs once a second.
@@ -230,7 +230,7 @@ func (n *Node) newScheduler() error {
 	n.scheduler.EveryTick(n.presence.Tick)
 	n.scheduler.EveryTick(n.covered.Tick)
 	n.scheduler.EveryTick(n.attachments.Tick)
-	n.scheduler.EveryTick(upkeep.New(upkeep.Config{
+	n.scheduler.EveryTick(outage.New(outage.Config{
 		Self: self, Peer: peer, Health: n.health, Keyring: n.keyring, County: n.county, View: n.view, Door: n.door, Log: n.log,
 	}).Tick)
 	return nil
@@ -244,11 +244,11 @@ type rooms struct {
 	*presence.Tracker
 	*attachments.Store
 	*submit.Door
-	*maps.Keeper
+	*mapstore.Maps
 	*readlog.Log
 	*admin.Office
 	*tokens.Signer
-	*cards.Ledger
+	*cards.Issued
 	*status.Reporter
 
 	intake intake.Intake
@@ -272,7 +272,7 @@ func (n *Node) newWeb() {
 			Peer: n.peer, County: n.county, People: n.people, View: n.view, Archive: n.archive, Attachments: n.attachments, Door: n.door,
 		}),
 		tokens.New(n.identity, n.keyring, n.county),
-		n.newLedger(admitted.Devices),
+		n.newCards(admitted.Devices),
 		status.New(status.Config{
 			Self: n.identity.Who, Version: Version(), Records: n.peer, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, County: n.county,
 			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor, Health: n.health.Own, Shortages: n.presence.Shortages,

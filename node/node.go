@@ -19,7 +19,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
-	"hivemesh/node/internal/county/signin"
+	"hivemesh/node/internal/county/secondfactor"
 	"hivemesh/node/internal/fleet/backup"
 	"hivemesh/node/internal/fleet/health"
 	"hivemesh/node/internal/fleet/maintenance"
@@ -34,12 +34,12 @@ import (
 	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/internal/incident/archive"
 	"hivemesh/node/internal/incident/attachments"
-	"hivemesh/node/internal/incident/covered"
 	"hivemesh/node/internal/incident/durability"
 	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/internal/incident/presence"
 	"hivemesh/node/internal/incident/readlog"
 	"hivemesh/node/internal/incident/scheduler"
+	"hivemesh/node/internal/incident/searchgrid"
 	"hivemesh/node/internal/incident/submit"
 	"hivemesh/node/internal/incident/view"
 	"hivemesh/node/internal/inputs"
@@ -49,7 +49,7 @@ import (
 	"hivemesh/node/internal/notify/push"
 	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/internal/notify/warning"
-	"hivemesh/node/internal/office/maps"
+	"hivemesh/node/internal/office/mapstore"
 	"hivemesh/node/web"
 )
 
@@ -73,32 +73,32 @@ type Node struct {
 	// The rooms, in the order in which they are made.
 	server      *listen.Server
 	lan         *listen.LAN
-	certs       *certs.Keeper
+	certs       *certs.Store
 	county      *county.County
 	people      *people.Registry
 	view        *view.View
 	durability  *durability.Tracker
 	presence    *presence.Tracker
-	covered     *covered.Store
+	covered     *searchgrid.Store
 	archive     *archive.Archive
 	attachments *attachments.Store
 	door        *submit.Door
 	intake      intake.Intake
-	maps        *maps.Keeper
+	maps        *mapstore.Store
 	phrases     *phrases.Library
-	rollout     *rollout.Keeper
+	rollout     *rollout.Upgrader
 	reads       *readlog.Log
-	pairing     *pairing.Desk
-	retirement  *retirement.Desk
-	factors     *signin.Factors
+	pairing     *pairing.Office
+	retirement  *retirement.Office
+	factors     *secondfactor.Factors
 	scheduler   *scheduler.Scheduler
 	pusher      *push.Pusher
 	warnings    *warning.Room
 	notifier    *notify.Notifier
-	inputs      *inputs.Keeper
+	inputs      *inputs.Receiver
 	broker      *mqtt.Client // nil: no broker is set
 	health      *health.Watcher
-	backups     *backup.Keeper
+	backups     *backup.Nightly
 	retired     *retired.Box
 	maintained  *maintenance.Box
 	maintenance *maintenance.Office

@@ -22,8 +22,8 @@ var _ interface {
 	CardCounts(access.Card, alerts.StationID) bool
 } = rooms{}
 
-// newLedger makes the room that lists this station's cards. The demo has none to list.
-func (n *Node) newLedger(devices *access.Devices) *cards.Ledger {
+// newCards makes the room that lists this station's cards. The demo has none to list.
+func (n *Node) newCards(devices *access.Devices) *cards.Issued {
 	l := cards.New(cards.Config{Self: n.identity.Who, Peer: n.peer, Keyring: n.keyring, County: n.county, Door: n.door, Devices: devices, Log: n.log})
 	if !n.cfg.Demo {
 		n.scheduler.EveryTick(l.Tick)

@@ -6,13 +6,13 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/county/signin"
+	"hivemesh/node/internal/county/secondfactor"
 	"hivemesh/node/internal/host/accessline"
 )
 
 // newFactors makes the room that checks second factors.
 func (n *Node) newFactors() {
-	n.factors = signin.New(signin.Config{
+	n.factors = secondfactor.New(secondfactor.Config{
 		Self: n.identity.Who, Dir: filepath.Join(n.cfg.Dir, accessDir), Write: writeWithTimeout, Peer: n.peer, KindOf: n.keyring.Kind,
 		County: n.county, People: n.people, Door: n.door, Log: n.log.Named("signin"),
 	})

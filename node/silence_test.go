@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/incident/upkeep"
+	"hivemesh/node/internal/incident/outage"
 )
 
 // Two boxes lose their power. Each village is asked to look at the plug, and the matter ends by itself when the box is back,
@@ -25,7 +25,7 @@ func TestASilentStationIsAMatterOfItsVillage(t *testing.T) {
 			i, _ := m.nodes[post].view.Shown(about[s])
 			return i
 		}
-		time.Sleep(upkeep.After - 5*time.Minute)
+		time.Sleep(outage.After - 5*time.Minute)
 		if n := m.nodes[post].view.Count(); n != 0 {
 			m.t.Fatalf("%d incidents before the time", n)
 		}

@@ -62,7 +62,7 @@ var allowedImports = map[string][]string{
 	"node/web": {"alerts", "node/api", "node/access", "node/basemap", "node/basemap/roads", "node/internal/incident/conceal", "node/internal/office/losses", "node/internal/incident/intake", "node/sheet", "node/textfile",
 		"node/notifiers/ntfy", "node/web/internal/bulletin", "node/web/internal/disclose", "node/web/internal/joined", "node/web/internal/live", "node/web/internal/monthly", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict",
 		"node/release", "node/internal/office/ruleoffers", "node/internal/office/rulesform", "node/internal/office/territoryfile", "node/basemap/pmtiles", "node/basemap/sectors", "node/internal/inputs/plainhttp",
-		"node/internal/host/accessline", "node/internal/host/agreed", "node/internal/county/audience", "node/internal/county/personchange", "node/internal/county/rights",
+		"node/internal/host/accessline", "node/internal/host/agreedtime", "node/internal/county/audience", "node/internal/county/personchange", "node/internal/county/rights",
 		"node/internal/county/rounds", "node/internal/county/villages"},
 	"node": slices.Concat(rooms, belowRooms, []string{"node/internal/notify/demophone", "node/internal/fleet/unpaired", "node/web", "ui"}),
 
@@ -83,9 +83,9 @@ var allowedImports = map[string][]string{
 	"node/internal/inputs/plainhttp":    {"alerts", "node/api", "node/internal/inputs/alertmanager", "node/internal/inputs/hikvision", "node/internal/inputs/signal", "node/textfile"},
 	"node/internal/inputs/mqtt":         {"alerts", "node/api", "node/internal/inputs/signal"},
 
-	"node/internal/host/agreed":   {},
-	"node/internal/office/losses": {"alerts"},
-	"node/internal/county/phones": {"alerts", "cluster/gossip", "cluster/trust"},
+	"node/internal/host/agreedtime":  {},
+	"node/internal/office/losses":    {"alerts"},
+	"node/internal/county/publicurl": {"alerts", "cluster/gossip", "cluster/trust"},
 
 	"node/internal/office/territoryfile": {"alerts", "node/api", "node/internal/formats/geofile", "node/sheet"},
 	"node/internal/office/rulesform":     {"alerts", "node/api", "node/internal/county/rounds", "node/internal/office/ruleoffers", "node/internal/formats/yamledit", "node/textfile"},
@@ -113,9 +113,9 @@ var allowedImports = map[string][]string{
 	"node/web/internal/patch":       {},
 	"node/web/internal/joined":      {"alerts", "node/api", "node/access"},
 	"node/web/internal/bulletin":    {"alerts", "node/api"},
-	"node/web/internal/disclose":    {"alerts", "node/api", "node/internal/host/agreed"},
+	"node/web/internal/disclose":    {"alerts", "node/api", "node/internal/host/agreedtime"},
 	"node/web/internal/session":     {"alerts", "node/api", "node/access", "node/internal/county/audience", "node/web/internal/strict"},
-	"node/web/internal/live": {"alerts", "node/api", "node/access", "node/basemap/roads", "node/internal/host/agreed",
+	"node/web/internal/live": {"alerts", "node/api", "node/access", "node/basemap/roads", "node/internal/host/agreedtime",
 		"node/web/internal/disclose", "node/web/internal/patch", "node/web/internal/session", "node/web/internal/strict"},
 
 	"node/internal/incident/conceal":    {"alerts", "cluster/wire"},
@@ -124,7 +124,7 @@ var allowedImports = map[string][]string{
 	"node/internal/county/rights":       {"alerts", "node/access", "node/internal/county/audience"},
 	"node/internal/host/accessline":     {"alerts"},
 	"node/internal/notify/asked":        {"alerts"},
-	"node/internal/notify/share":        {"alerts"},
+	"node/internal/notify/quota":        {"alerts"},
 	"node/internal/incident/news":       {"alerts"},
 	"node/internal/county/personchange": {"alerts", "node/api"},
 

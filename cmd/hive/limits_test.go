@@ -106,7 +106,7 @@ var limitSources = map[string]string{
 	"a zip or PBF file of map data":          "node/internal/formats/geofile MaxUnpacked maxZipped",
 	"OpenStreetMap":                          "node/internal/formats/geofile MaxNodes maxOSMText",
 	"a KML document":                         "node/internal/formats/geofile maxKML",
-	"the preview of a base map":              "node/internal/office/maps previewTime",
+	"the preview of a base map":              "node/internal/office/mapstore previewTime",
 	"unsaved edits in the form of the rules": "node/internal/office/rulesform MaxEdits",
 	"rings of a category, in the form":       "node/internal/office/rulesform maxRings",
 	"questions, steps or outcomes of a category, and choices or results of one, in the form": "node/internal/office/rulesform maxItems",
@@ -150,9 +150,9 @@ var limitSources = map[string]string{
 	"a gateway's list of devices":              "node/internal/inputs/mqtt maxList",
 	"connections to the port for cameras":      "node/internal/host/listen maxLANConns maxPeerConns",
 
-	"covered ground of one alarm":                  "node/internal/incident/covered maxBlocks",
-	"covered ground in one request and one answer": "node/internal/incident/covered maxAdded maxPage",
-	"distance of covered ground from its incident": "node/internal/incident/covered maxDistance",
+	"covered ground of one alarm":                  "node/internal/incident/searchgrid maxBlocks",
+	"covered ground in one request and one answer": "node/internal/incident/searchgrid maxAdded maxPage",
+	"distance of covered ground from its incident": "node/internal/incident/searchgrid maxDistance",
 
 	"a request with rules, territory or people as JSON": "node/web maxConfigBody largeBodyTime",
 	"any other request but a base map, release or list": "node/web maxEventBody bodyTime",
@@ -181,8 +181,8 @@ var limitSources = map[string]string{
 	"push subscriptions at a station":                   "node/notifiers/ntfy MaxStreams maxPerKey",
 	"a text to a group robot":                           "node/notifiers/robot maxText",
 
-	"a day's messages for one resident's phone, input or lifeline": "node/internal/notify/share sourcePercent leastForSource",
-	"a day's messages for all sources of one such kind":            "node/internal/notify/share kindPercent leastForKind",
+	"a day's messages for one resident's phone, input or lifeline": "node/internal/notify/quota sourcePercent leastForSource",
+	"a day's messages for all sources of one such kind":            "node/internal/notify/quota kindPercent leastForKind",
 	"the day of a channel without a budget, for these shares":      "node/internal/notify webhookPerDay robotPerDay loudspeakerPerDay",
 	"messages of such sources to a group":                          "node/internal/notify robotPause",
 	"alike alarms that share one text":                             "node/internal/notify/bell alikeWithin",
@@ -204,8 +204,8 @@ var limitSources = map[string]string{
 	"texts from the mobile operator at one station":    "node/internal/notify/operatortexts MaxTexts MaxChars shownFor",
 	"troubles that a station reports":                  "node/internal/fleet/health maxTroubles maxTroubleChars",
 
-	"incidents for the admins about one kind of trouble": "node/internal/incident/upkeep maxPerDay",
-	"stations in such an incident":                       "node/internal/incident/upkeep maxQuoted maxNamed",
+	"incidents for the admins about one kind of trouble": "node/internal/incident/outage maxPerDay",
+	"stations in such an incident":                       "node/internal/incident/outage maxQuoted maxNamed",
 
 	"a pairing code":                                        "node/internal/fleet/pairing codeShown codeLife absentAfter",
 	"wrong pairing codes of one admin":                      "node/internal/fleet/pairing wrongCodes wrongCodeEvery",

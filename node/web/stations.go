@@ -7,7 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 	"hivemesh/node/web/internal/disclose"
 )
 
@@ -18,11 +18,11 @@ type stationServer struct {
 	county         County
 	phoneDirectory *phoneDirectory
 	views          *disclose.Views
-	clock          *agreed.Clock
+	clock          *agreedtime.Clock
 }
 
 func newStationServer(p *parts) *stationServer {
-	return &stationServer{members: p.members, homes: p.homes, county: p.county, phoneDirectory: p.phoneDirectory, views: p.views, clock: agreed.New(p.now)}
+	return &stationServer{members: p.members, homes: p.homes, county: p.county, phoneDirectory: p.phoneDirectory, views: p.views, clock: agreedtime.New(p.now)}
 }
 
 func (s *stationServer) routes(r *router) {

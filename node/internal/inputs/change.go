@@ -32,7 +32,7 @@ var askAgain = retry.Backoff{First: 50 * time.Millisecond, Longest: changeWait}
 var mobileNumber = regexp.MustCompile(`\b1[3-9]\d[ -]?\d{4}[ -]?\d{4}\b`)
 
 // Add adds an input, and returns it with the URLs of its secret. Errors: *api.Problem, and those of a decision.
-func (k *Keeper) Add(ctx context.Context, by alerts.Subject, s alerts.InputSettings) (api.InputChanged, error) {
+func (k *Receiver) Add(ctx context.Context, by alerts.Subject, s alerts.InputSettings) (api.InputChanged, error) {
 	secret := rand.Text()
 	return k.put(ctx, by, secret, func(t table) (alerts.InputSet, error) {
 		in := alerts.InputSet{ID: alerts.InputID(strings.ToLower(rand.Text()[:10])), Version: 1, Mode: alerts.InputOn}
@@ -41,7 +41,7 @@ func (k *Keeper) Add(ctx context.Context, by alerts.Subject, s alerts.InputSetti
 }
 
 // Change changes an input. Errors are those of Add.
-func (k *Keeper) Change(ctx context.Context, by alerts.Subject, id alerts.InputID, c api.InputChange) (api.InputChanged, error) {
+func (k *Receiver) Change(ctx context.Context, by alerts.Subject, id alerts.InputID, c api.InputChange) (api.InputChanged, error) {
 	secret := ""
 	if c.Do == api.InputNewSecret {
 		secret = rand.Text()
@@ -89,7 +89,7 @@ func changeable(t table, id alerts.InputID, c api.InputChange) (alerts.InputSet,
 }
 
 // settle gives an input its settings, if they fit the county.
-func (k *Keeper) settle(t table, in *alerts.InputSet, s alerts.InputSettings) error {
+func (k *Receiver) settle(t table, in *alerts.InputSet, s alerts.InputSettings) error {
 	s.Name, s.Topic = strings.TrimSpace(s.Name), strings.TrimSpace(s.Topic)
 	if s.Place != nil && *s.Place == (alerts.Place{}) {
 		s.Place = nil
@@ -130,7 +130,7 @@ func (k *Keeper) settle(t table, in *alerts.InputSet, s alerts.InputSettings) er
 }
 
 // checkRoom refuses an input too many, and a name or topic that another input of the station has.
-func (k *Keeper) checkRoom(t table, id alerts.InputID, s alerts.InputSettings) error {
+func (k *Receiver) checkRoom(t table, id alerts.InputID, s alerts.InputSettings) error {
 	all, here := 0, 0
 	for _, other := range t.inputs {
 		if other.ID == id || other.Mode == alerts.InputRevoked {
@@ -159,7 +159,7 @@ func invalid(where string, err error) error {
 }
 
 // put submits the input that next makes of the table, with a new secret unless that is empty.
-func (k *Keeper) put(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (api.InputChanged, error) {
+func (k *Receiver) put(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (api.InputChanged, error) {
 	in, taken, err := k.submit(ctx, by, secret, next)
 	if err != nil {
 		return api.InputChanged{}, err
@@ -188,7 +188,7 @@ func changedMeanwhile() *api.Problem {
 		"somebody has changed this input meanwhile, so nothing was saved; look at it again"))
 }
 
-func (k *Keeper) submit(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (in alerts.InputSet, taken api.Submitted, err error) {
+func (k *Receiver) submit(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (in alerts.InputSet, taken api.Submitted, err error) {
 	k.changing.Lock()
 	defer k.changing.Unlock()
 	in, err = next(k.table())
@@ -211,7 +211,7 @@ func (k *Keeper) submit(ctx context.Context, by alerts.Subject, secret string, n
 }
 
 // askUntilItHas asks the input's station for its report until it has this version, unless it is down or is this one.
-func (k *Keeper) askUntilItHas(ctx context.Context, in alerts.InputSet) {
+func (k *Receiver) askUntilItHas(ctx context.Context, in alerts.InputSet) {
 	at := k.stationOf(in)
 	for pause := askAgain.First; at != k.cfg.Self.Station && k.table().stations[at].Alive; pause = askAgain.Next(pause) {
 		k.refresh(ctx, []alerts.StationID{at})

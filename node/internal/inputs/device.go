@@ -134,7 +134,7 @@ func newDevice(m memory) *device {
 	}
 }
 
-func (k *Keeper) device(id alerts.InputID) *device {
+func (k *Receiver) device(id alerts.InputID) *device {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.devices[id] == nil {
@@ -144,7 +144,7 @@ func (k *Keeper) device(id alerts.InputID) *device {
 }
 
 // remember changes the memory of a device, and has it looked at and saved if more than its times has changed.
-func (k *Keeper) remember(d *device, change func(*memory)) memory {
+func (k *Receiver) remember(d *device, change func(*memory)) memory {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	before := d.memory
@@ -165,7 +165,7 @@ func (d *device) remembered() memory {
 }
 
 // hear notes all that a signal says except its alarm.
-func (k *Keeper) hear(id alerts.InputID, d *device, s signal.Signal) {
+func (k *Receiver) hear(id alerts.InputID, d *device, s signal.Signal) {
 	now := k.cfg.Peer.Now()
 	k.remember(d, func(m *memory) {
 		m.follow(k.topicOf(id))
@@ -199,11 +199,11 @@ func (k *Keeper) hear(id alerts.InputID, d *device, s signal.Signal) {
 }
 
 // topicOf is called while a memory is changed, so that no memory goes back to an earlier topic.
-func (k *Keeper) topicOf(id alerts.InputID) string { return k.recorded().inputs[id].Settings.Topic }
+func (k *Receiver) topicOf(id alerts.InputID) string { return k.recorded().inputs[id].Settings.Topic }
 
 // modeOf returns what an input's signals do now. A test or pause ends by the stations' time, and also when this station has
 // seen it last its length: its clock may stand still.
-func (k *Keeper) modeOf(in alerts.InputSet, d *device) alerts.InputMode {
+func (k *Receiver) modeOf(in alerts.InputSet, d *device) alerts.InputMode {
 	mode := in.ModeAt(k.cfg.Peer.Now())
 	d.mu.Lock()
 	defer d.mu.Unlock()

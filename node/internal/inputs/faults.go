@@ -52,7 +52,7 @@ var faults = []fault{
 var faultCard = alerts.Card{What: "报警设备需要检修", Do: "到现场看看设备，照说明处理", Dont: "不要按报警按钮；要试，先请管理员开始测试"}
 
 // watch looks at this station's devices from time to time, and when one has said something new.
-func (k *Keeper) watch(ctx context.Context) {
+func (k *Receiver) watch(ctx context.Context) {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
 	looked, brokerSeen := time.Now(), time.Now()
@@ -93,12 +93,12 @@ func (k *Keeper) watch(ctx context.Context) {
 	}
 }
 
-func (k *Keeper) lostCategory(in alerts.InputSet) bool {
+func (k *Receiver) lostCategory(in alerts.InputSet) bool {
 	return k.cfg.County.Rules().InputCategory(in.Settings.Category) != in.Settings.Category
 }
 
 // raiseDue raises what a device's memory says is due. What fails is still due at the next look.
-func (k *Keeper) raiseDue(ctx context.Context, id alerts.InputID, d *device) {
+func (k *Receiver) raiseDue(ctx context.Context, id alerts.InputID, d *device) {
 	ctx, cancel := context.WithTimeout(ctx, api.KeepWait) // a signal may be waiting for the lock
 	defer cancel()
 	d.raising.Lock()
@@ -119,7 +119,7 @@ func (k *Keeper) raiseDue(ctx context.Context, id alerts.InputID, d *device) {
 }
 
 // tellLocked raises the small matter about a fault, if one is due. The caller holds d.raising.
-func (k *Keeper) tellLocked(ctx context.Context, in alerts.InputSet, d *device, f fault) {
+func (k *Receiver) tellLocked(ctx context.Context, in alerts.InputSet, d *device, f fault) {
 	c := *f.of(new(d.remembered()))
 	if c.On && !c.Due && d.told[f.name].IsZero() { // it was raised before the station started
 		d.told[f.name] = time.Now()
@@ -145,7 +145,7 @@ func (k *Keeper) tellLocked(ctx context.Context, in alerts.InputSet, d *device, 
 }
 
 // noteStuckLocked notices a device that goes on signalling after its incident has ended.
-func (k *Keeper) noteStuckLocked(in alerts.InputSet, d *device) {
+func (k *Receiver) noteStuckLocked(in alerts.InputSet, d *device) {
 	signals := d.remembered().Alarm.On || time.Since(d.active) < sameAlarm
 	if signals {
 		k.recallLocked(in, d)
@@ -161,7 +161,7 @@ func (k *Keeper) noteStuckLocked(in alerts.InputSet, d *device) {
 	})
 }
 
-func (k *Keeper) raiseFault(ctx context.Context, in alerts.InputSet, note string) (alerts.IncidentID, error) {
+func (k *Receiver) raiseFault(ctx context.Context, in alerts.InputSet, note string) (alerts.IncidentID, error) {
 	category := k.cfg.County.Rules().InputFaultCategory(in.Settings.Category, k.cfg.Self.Kind)
 	t, err := k.cfg.Intake.Raise(ctx, k.subjectOf(in), rand.Text(), intake.Report{
 		Category: category, Place: k.placeOf(in), Note: note, Source: alerts.FromInputFault, Card: &faultCard,

@@ -58,8 +58,8 @@ type Config struct {
 	Broker func() (has, up bool)
 }
 
-// Keeper takes the signals of this station's inputs and, at a post or centre, changes the county's table.
-type Keeper struct {
+// Receiver takes the signals of this station's inputs and, at a post or centre, changes the county's table.
+type Receiver struct {
 	cfg      Config
 	log      *zap.Logger
 	reports  reports
@@ -84,8 +84,8 @@ type index struct {
 }
 
 // New reads what the station knew of its devices before it stopped. It must be called before the cluster opens.
-func New(cfg Config) *Keeper {
-	k := &Keeper{cfg: cfg, log: cfg.Monitor.Log().Named("inputs"), look: make(chan struct{}, 1), save: make(chan struct{}, 1)}
+func New(cfg Config) *Receiver {
+	k := &Receiver{cfg: cfg, log: cfg.Monitor.Log().Named("inputs"), look: make(chan struct{}, 1), save: make(chan struct{}, 1)}
 	k.devices = k.load()
 	cfg.Peer.HandleTopic(askTopic, k.receiveAsk)
 	cfg.Peer.HandleTopic(reportTopic, k.receiveReport)
@@ -93,7 +93,7 @@ func New(cfg Config) *Keeper {
 }
 
 // Start watches the devices until Close.
-func (k *Keeper) Start() {
+func (k *Receiver) Start() {
 	var ctx context.Context
 	ctx, k.stop = context.WithCancel(context.Background())
 	k.goroutines.Go(func() { k.watch(ctx) })
@@ -101,7 +101,7 @@ func (k *Keeper) Start() {
 }
 
 // Close ends what Start began. The adapters must have stopped.
-func (k *Keeper) Close() error {
+func (k *Receiver) Close() error {
 	k.stop()
 	k.goroutines.Wait()
 	return nil
@@ -115,7 +115,7 @@ func wake(c chan<- struct{}) {
 }
 
 // recorded returns the table in force. It must not be changed.
-func (k *Keeper) recorded() index {
+func (k *Receiver) recorded() index {
 	d := k.cfg.Peer.Directory()
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -135,12 +135,12 @@ func (k *Keeper) recorded() index {
 }
 
 // stationOf returns the station that takes an input's signals: a box that was replaced hands its inputs on.
-func (k *Keeper) stationOf(in alerts.InputSet) alerts.StationID {
+func (k *Receiver) stationOf(in alerts.InputSet) alerts.StationID {
 	return k.cfg.County.CurrentHome(in.Settings.Station)
 }
 
 // waiting returns the changes that are not recorded yet and that the record would accept.
-func (k *Keeper) waiting() map[alerts.InputID]alerts.InputSet {
+func (k *Receiver) waiting() map[alerts.InputID]alerts.InputSet {
 	out, home := map[alerts.InputID]alerts.InputSet{}, k.cfg.Peer.HomeCell()
 	for _, e := range k.cfg.Peer.Pending(home, alerts.DirectoryID) {
 		b, ok := e.Body.(*alerts.InputSet)
@@ -158,7 +158,7 @@ func (k *Keeper) waiting() map[alerts.InputID]alerts.InputSet {
 }
 
 // own returns this station's inputs. A revocation counts before it is recorded; no other change does.
-func (k *Keeper) own() map[alerts.InputID]alerts.InputSet {
+func (k *Receiver) own() map[alerts.InputID]alerts.InputSet {
 	if len(k.recorded().own) == 0 {
 		return nil
 	}
@@ -173,7 +173,7 @@ func (k *Keeper) own() map[alerts.InputID]alerts.InputSet {
 }
 
 // BySecret returns the input of this station that has a secret, or an *api.Problem.
-func (k *Keeper) BySecret(secret string) (alerts.InputID, error) {
+func (k *Receiver) BySecret(secret string) (alerts.InputID, error) {
 	x := k.recorded()
 	id, known := x.bySecret[sha256.Sum256([]byte(secret))]
 	if !known {
@@ -195,10 +195,10 @@ func unknownSecret() error {
 }
 
 // Drop counts a message, or a part of one, that an adapter has not handed on. reason is a fixed word.
-func (k *Keeper) Drop(reason string) { k.cfg.Monitor.Dropped(way, reason) }
+func (k *Receiver) Drop(reason string) { k.cfg.Monitor.Dropped(way, reason) }
 
 // Topics returns this station's inputs that have an MQTT topic, by topic.
-func (k *Keeper) Topics() map[string]alerts.InputID {
+func (k *Receiver) Topics() map[string]alerts.InputID {
 	out := map[string]alerts.InputID{}
 	for id, in := range k.own() {
 		if t := in.Settings.Topic; t != "" && (out[t] == "" || id < out[t]) { // two posts may have added one topic at once

@@ -17,7 +17,7 @@ type table struct {
 	stations        map[alerts.StationID]api.StationInfo
 }
 
-func (k *Keeper) table() table {
+func (k *Receiver) table() table {
 	t := table{waiting: k.waiting(), stations: map[alerts.StationID]api.StationInfo{}}
 	t.inputs = k.recorded().of.InputTable()
 	maps.DeleteFunc(t.waiting, func(id alerts.InputID, in alerts.InputSet) bool { // recorded a moment ago
@@ -31,7 +31,7 @@ func (k *Keeper) table() table {
 }
 
 // List returns the inputs of one station or ("") of all, with what their stations say of them. It waits at most a second.
-func (k *Keeper) List(ctx context.Context, only alerts.StationID) api.InputList {
+func (k *Receiver) List(ctx context.Context, only alerts.StationID) api.InputList {
 	t := k.table()
 	var listed []alerts.InputSet
 	ask := map[alerts.StationID]bool{}
@@ -61,7 +61,7 @@ func (k *Keeper) List(ctx context.Context, only alerts.StationID) api.InputList 
 }
 
 // viewOf describes an input. r is the report of its station, or nil.
-func (k *Keeper) viewOf(t table, in alerts.InputSet, r *received) api.InputView {
+func (k *Receiver) viewOf(t table, in alerts.InputSet, r *received) api.InputView {
 	now := k.cfg.Peer.Now()
 	v := api.InputView{ID: in.ID, Version: in.Version, InputSettings: in.Settings, Mode: in.ModeAt(now)}
 	_, v.Waiting = t.waiting[in.ID]

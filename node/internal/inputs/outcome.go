@@ -15,7 +15,7 @@ const (
 
 // Outcome says how an input's own alert stands. ref is the id that it gave or, until the incident is archived, the incident's.
 // Errors: *api.Problem.
-func (k *Keeper) Outcome(ctx context.Context, id alerts.InputID, ref string) (api.InputOutcome, error) {
+func (k *Receiver) Outcome(ctx context.Context, id alerts.InputID, ref string) (api.InputOutcome, error) {
 	own := incidentID(id, ref)
 	for _, in := range []alerts.IncidentID{own, alerts.IncidentID(ref)} {
 		if i, known := k.cfg.View.Incident(in); known && i.RaisedBy == id.Person() {
@@ -31,7 +31,7 @@ func (k *Keeper) Outcome(ctx context.Context, id alerts.InputID, ref string) (ap
 }
 
 // outcomeOf follows a merge. Of what is kept from the village, it says only whether it has ended.
-func (k *Keeper) outcomeOf(i *alerts.Incident) api.InputOutcome {
+func (k *Receiver) outcomeOf(i *alerts.Incident) api.InputOutcome {
 	out := api.InputOutcome{Incident: i.ID, State: stateOpen, Drill: i.Raised.Drill}
 	rules, target := k.cfg.County.Rules(), i.MergeTarget(k.cfg.View.Shown)
 	switch {
@@ -47,7 +47,7 @@ func (k *Keeper) outcomeOf(i *alerts.Incident) api.InputOutcome {
 }
 
 // archivedOutcome asks the history, which only posts and centres keep.
-func (k *Keeper) archivedOutcome(ctx context.Context, in alerts.IncidentID) api.InputOutcome {
+func (k *Receiver) archivedOutcome(ctx context.Context, in alerts.IncidentID) api.InputOutcome {
 	out := api.InputOutcome{Incident: in, State: stateClosed}
 	if !k.cfg.Archive.Indexed() {
 		return out

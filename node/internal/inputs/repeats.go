@@ -15,7 +15,7 @@ import (
 var errNeedsAlert = errors.New("the signal needs a new alert")
 
 // againLocked takes a signal whose id has raised an alert before. The caller holds d.raising.
-func (k *Keeper) againLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal) (api.InputAnswer, error) {
+func (k *Receiver) againLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal) (api.InputAnswer, error) {
 	id, words := incidentID(in.ID, s.ID), wordsOf(in, s)
 	i, known := k.cfg.View.Incident(id)
 	if _, archived := k.cfg.View.Archived(id); archived || !known {
@@ -37,7 +37,7 @@ func (k *Keeper) againLocked(ctx context.Context, in alerts.InputSet, d *device,
 }
 
 // joinLocked takes a signal that belongs to i, and adds its words to i if they are new. The caller holds d.raising.
-func (k *Keeper) joinLocked(ctx context.Context, in alerts.InputSet, d *device, i *alerts.Incident, words string) (api.InputAnswer, error) {
+func (k *Receiver) joinLocked(ctx context.Context, in alerts.InputSet, d *device, i *alerts.Incident, words string) (api.InputAnswer, error) {
 	out := api.InputAnswer{Result: api.SignalRepeated, Incident: i.ID, Drill: i.Raised.Drill}
 	event, same := d.news.Find(i, words)
 	reading := d.news.IsReading(i.ID, words)
@@ -67,7 +67,7 @@ func (k *Keeper) joinLocked(ctx context.Context, in alerts.InputSet, d *device, 
 	return out, nil
 }
 
-func (k *Keeper) keptOf(i *alerts.Incident, event alerts.Hash) *api.Kept {
+func (k *Receiver) keptOf(i *alerts.Incident, event alerts.Hash) *api.Kept {
 	kept, _ := k.cfg.Door.Kept(event)
 	kept.Recorded = kept.Recorded || i.Line(event) != nil && !i.Provisional()
 	return &kept

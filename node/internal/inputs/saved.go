@@ -22,7 +22,7 @@ const (
 	saveEvery = 15 * time.Minute
 )
 
-func (k *Keeper) load() map[alerts.InputID]*device {
+func (k *Receiver) load() map[alerts.InputID]*device {
 	var all map[alerts.InputID]memory
 	b, err := os.ReadFile(filepath.Join(k.cfg.Dir, memoryFile))
 	if err == nil {
@@ -40,7 +40,7 @@ func (k *Keeper) load() map[alerts.InputID]*device {
 }
 
 // keepSaved writes the memory when it has changed, and once more at the end.
-func (k *Keeper) keepSaved(ctx context.Context) {
+func (k *Receiver) keepSaved(ctx context.Context) {
 	tick := time.NewTicker(saveEvery)
 	defer tick.Stop()
 	for ctx.Err() == nil {
@@ -55,7 +55,7 @@ func (k *Keeper) keepSaved(ctx context.Context) {
 	}
 }
 
-func (k *Keeper) write() error {
+func (k *Receiver) write() error {
 	all := map[alerts.InputID]memory{}
 	for _, id := range k.recorded().own {
 		all[id] = k.device(id).remembered()

@@ -50,7 +50,7 @@ type subject struct {
 
 // Take takes one signal of an input, and raises an alert if it is a new one. It answers within api.KeepWait. A sender should
 // repeat the signal after an error, and while Kept of the answer is not safe. Errors: *api.Problem, and those of intake.Raise.
-func (k *Keeper) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (api.InputAnswer, error) {
+func (k *Receiver) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (api.InputAnswer, error) {
 	ctx, cancel := context.WithTimeout(ctx, api.KeepWait)
 	defer cancel()
 	in, known := k.own()[id]
@@ -83,7 +83,7 @@ func (k *Keeper) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (
 
 // alarmLocked raises the alert of a signal, unless it belongs to an earlier one. A sensor's alarm stays due until it is on a
 // disk, and through a drill: one that outlasts a test is raised for real. The caller holds d.raising.
-func (k *Keeper) alarmLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, drill bool) (out api.InputAnswer, err error) {
+func (k *Receiver) alarmLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, drill bool) (out api.InputAnswer, err error) {
 	about := subject{category: k.cfg.County.Rules().InputCategory(in.Settings.Category), drill: drill}
 	if drill {
 		about.test = in.From
@@ -124,7 +124,7 @@ func (k *Keeper) alarmLocked(ctx context.Context, in alerts.InputSet, d *device,
 }
 
 // continuesLocked returns the incident to which a signal belongs, or nil.
-func (k *Keeper) continuesLocked(in alerts.InputSet, d *device, s signal.Signal, about subject) *alerts.Incident {
+func (k *Receiver) continuesLocked(in alerts.InputSet, d *device, s signal.Signal, about subject) *alerts.Incident {
 	k.recallLocked(in, d)
 	if d.last.about != about {
 		return nil
@@ -144,7 +144,7 @@ func (k *Keeper) continuesLocked(in alerts.InputSet, d *device, s signal.Signal,
 }
 
 // recallLocked finds, after a restart, the incident that an input raised last, if that or the one it was merged into is open.
-func (k *Keeper) recallLocked(in alerts.InputSet, d *device) {
+func (k *Receiver) recallLocked(in alerts.InputSet, d *device) {
 	if d.last.id != "" {
 		return
 	}
@@ -166,7 +166,7 @@ func (k *Keeper) recallLocked(in alerts.InputSet, d *device) {
 }
 
 // inHand reports whether people are still called to an incident or, if it is a small matter, still have it to do.
-func (k *Keeper) inHand(i *alerts.Incident) bool {
+func (k *Receiver) inHand(i *alerts.Incident) bool {
 	target := i.MergeTarget(k.cfg.View.Shown)
 	if len(i.Waves) > 0 {
 		return target.AlarmOpen()
@@ -174,7 +174,7 @@ func (k *Keeper) inHand(i *alerts.Incident) bool {
 	return !target.Status.Closed()
 }
 
-func (k *Keeper) stillInHand(id alerts.IncidentID) bool {
+func (k *Receiver) stillInHand(id alerts.IncidentID) bool {
 	if id == "" {
 		return false
 	}
@@ -183,7 +183,7 @@ func (k *Keeper) stillInHand(id alerts.IncidentID) bool {
 }
 
 // raiseLocked raises a new alert.
-func (k *Keeper) raiseLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, about subject) (api.InputAnswer, error) {
+func (k *Receiver) raiseLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, about subject) (api.InputAnswer, error) {
 	limit := d.matters
 	if len(k.cfg.County.Rules().Categories[about.category].Rings) > 0 {
 		limit = d.alarms
@@ -204,7 +204,7 @@ func (k *Keeper) raiseLocked(ctx context.Context, in alerts.InputSet, d *device,
 }
 
 // tooMany counts a signal that is past a limit, and returns what its sender is told.
-func (k *Keeper) tooMany(limit *rate.Limiter) error {
+func (k *Receiver) tooMany(limit *rate.Limiter) error {
 	k.cfg.Monitor.Dropped(way, "too_many")
 	seconds := strconv.Itoa(int(math.Round(1 / float64(limit.Limit()))))
 	p := api.NewProblem(http.StatusTooManyRequests, "too_many", "this input has raised too many alerts; this one was not raised",

@@ -53,7 +53,7 @@ type received struct {
 	asked, at time.Time // at is zero until one has come
 }
 
-func (k *Keeper) ownReport() report {
+func (k *Receiver) ownReport() report {
 	has, up := k.cfg.Broker()
 	r := report{LAN: k.cfg.LAN(), HasBroker: has, Inputs: map[alerts.InputID]inputReport{}}
 	x, now := k.recorded(), k.cfg.Peer.Now()
@@ -83,7 +83,7 @@ func age(at, now time.Time) *uint32 {
 	return new(uint32(max(0, now.Sub(at)) / time.Second))
 }
 
-func (k *Keeper) receiveAsk(_ string, from alerts.StationID, _ []byte) {
+func (k *Receiver) receiveAsk(_ string, from alerts.StationID, _ []byte) {
 	if kind, _ := k.cfg.Keyring.Kind(from); !kind.Trusted() {
 		return
 	}
@@ -94,7 +94,7 @@ func (k *Keeper) receiveAsk(_ string, from alerts.StationID, _ []byte) {
 
 // receiveReport keeps the report of a station that was asked. An admin copies its LAN address into a camera with a secret, so
 // that it must be a private one.
-func (k *Keeper) receiveReport(_ string, from alerts.StationID, b []byte) {
+func (k *Receiver) receiveReport(_ string, from alerts.StationID, b []byte) {
 	var r report
 	if wire.Tolerant.Unmarshal(b, &r) != nil || len(r.Inputs) > 2*alerts.MaxStationInputs {
 		return
@@ -115,7 +115,7 @@ func (k *Keeper) receiveReport(_ string, from alerts.StationID, b []byte) {
 }
 
 // refresh asks live stations for their reports, and waits a moment for them.
-func (k *Keeper) refresh(ctx context.Context, stations []alerts.StationID) {
+func (k *Receiver) refresh(ctx context.Context, stations []alerts.StationID) {
 	ctx, cancel := context.WithTimeout(ctx, answerWait)
 	defer cancel()
 	rs, begin := &k.reports, time.Now()
@@ -153,7 +153,7 @@ func (k *Keeper) refresh(ctx context.Context, stations []alerts.StationID) {
 }
 
 // reportOf returns the latest report of a station; nil: it has not answered.
-func (k *Keeper) reportOf(s alerts.StationID) *received {
+func (k *Receiver) reportOf(s alerts.StationID) *received {
 	if s == k.cfg.Self.Station {
 		return &received{report: k.ownReport(), at: time.Now()}
 	}

@@ -30,7 +30,7 @@ var (
 // site is a station with its inputs. Its record takes what is pending whenever time passes.
 type site struct {
 	*roomtest.Cluster
-	*Keeper
+	*Receiver
 	t     *testing.T
 	rooms *lower.Rooms
 	older []alerts.StationID

@@ -11,7 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/internal/incident/presence"
 	"hivemesh/node/internal/notify/bell"
-	"hivemesh/node/internal/notify/share"
+	"hivemesh/node/internal/notify/quota"
 )
 
 const (
@@ -34,7 +34,7 @@ type alarm struct {
 	homes    map[alerts.StationID]bool
 	lookedAt time.Time
 
-	source share.Source       // that pays for it; none once it is confirmed
+	source quota.Source       // that pays for it; none once it is confirmed
 	told   map[recipient]bool // see toldOfAlikeLocked
 	held   map[heldKey]string // why; "": not any more
 }
@@ -64,7 +64,7 @@ func (n *Notifier) alarmsLocked(now time.Time) (out []*alarm) {
 		a := cmp.Or(was[i.ID], &alarm{seen: map[string]time.Time{}, homes: map[alerts.StationID]bool{}, held: map[heldKey]string{}})
 		changed := a.Incident != i
 		a.Incident, n.alarms[i.ID], out = i, a, append(out, a)
-		a.source = share.Of(i)
+		a.source = quota.Of(i)
 		nearby, assignments := n.noteSummonses(a, now)
 		switch {
 		case !changed && now.Sub(a.lookedAt) < lookEvery:

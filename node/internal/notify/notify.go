@@ -27,7 +27,7 @@ import (
 	"hivemesh/node/internal/notify/lifeline"
 	"hivemesh/node/internal/notify/modemcheck"
 	"hivemesh/node/internal/notify/operatortexts"
-	"hivemesh/node/internal/notify/share"
+	"hivemesh/node/internal/notify/quota"
 	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers"
@@ -85,7 +85,7 @@ type Notifier struct {
 
 	mu              sync.Mutex // the tick, the queues and the modem's callbacks take it
 	ladders         map[ladderKey]*ladder
-	budget          share.Budget
+	budget          quota.Budget
 	alarms          map[alerts.IncidentID]*alarm
 	ringing         []*ringing
 	tries           []*warningTry

@@ -9,7 +9,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/notify/bell"
-	"hivemesh/node/internal/notify/share"
+	"hivemesh/node/internal/notify/quota"
 	"hivemesh/node/notifiers"
 )
 
@@ -50,7 +50,7 @@ func (n *Notifier) withinBudgetLocked(way string, alarm bool) bool {
 	return !budget || n.budget.Left(way, size) > 0
 }
 
-func (n *Notifier) hasShareLocked(way string, from share.Source) bool {
+func (n *Notifier) hasShareLocked(way string, from quota.Source) bool {
 	size, _ := n.sizeOf(way)
 	return n.budget.HasShare(way, size, from)
 }
@@ -60,7 +60,7 @@ func (n *Notifier) renewBudgetLocked() {
 	n.budget.Renew(n.bell.Now())
 	n.budget.Release(func(in alerts.IncidentID) bool {
 		i, known := n.bell.View.Shown(in)
-		return known && !share.Of(i.MergeTarget(n.bell.View.Shown)).Limited()
+		return known && !quota.Of(i.MergeTarget(n.bell.View.Shown)).Limited()
 	})
 }
 
@@ -68,9 +68,9 @@ func (n *Notifier) renewBudgetLocked() {
 func byStaff(s alerts.Summons) bool { return s.ByDesk || s.Support }
 
 // payerFor returns the source that pays for a summons.
-func (a *alarm) payerFor(s alerts.Summons) share.Source {
+func (a *alarm) payerFor(s alerts.Summons) quota.Source {
 	if byStaff(s) {
-		return share.Source{}
+		return quota.Source{}
 	}
 	return a.source
 }
@@ -82,12 +82,12 @@ func (a *alarm) isAlike(who alerts.PersonID, way string, s alerts.Summons) bool 
 }
 
 // payerOf returns the source that pays for a ladder's messages.
-func (n *Notifier) payerOf(l *ladder) share.Source {
+func (n *Notifier) payerOf(l *ladder) quota.Source {
 	i, known := n.bell.View.Shown(l.Incident)
 	if !known || l.ByStaff {
-		return share.Source{}
+		return quota.Source{}
 	}
-	return share.Of(i.MergeTarget(n.bell.View.Shown))
+	return quota.Of(i.MergeTarget(n.bell.View.Shown))
 }
 
 // spendLocked counts a message of a ladder that a way has taken.
@@ -115,7 +115,7 @@ func (n *Notifier) yields(m notifiers.Message) bool {
 }
 
 // hasRoomLocked reports whether a way takes a source's message now. What yields takes no room from a confirmed alarm.
-func (n *Notifier) hasRoomLocked(w *way, from share.Source) bool {
+func (n *Notifier) hasRoomLocked(w *way, from quota.Source) bool {
 	if from.Limited() {
 		return w.hasRoom() && (!w.group || time.Since(w.limitedAt) >= robotPause)
 	}
@@ -174,7 +174,7 @@ func (n *Notifier) shortagesLocked() (out []api.Shortage) {
 		if budget && n.budget.Low(w.name, size) {
 			add(api.ShortageLow)
 		}
-		for _, kind := range share.Kinds() {
+		for _, kind := range quota.Kinds() {
 			if !n.budget.KindHasShare(w.name, size, kind) {
 				add(string(kind))
 			}

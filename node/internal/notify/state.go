@@ -11,14 +11,14 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/cluster/disk"
-	"hivemesh/node/internal/notify/share"
+	"hivemesh/node/internal/notify/quota"
 )
 
 // stateFile has the day's budget and the ladders. Without it, some people are rung twice and some are not told of the end.
 const stateFile = "bell.json"
 
 type stateForm struct {
-	Budget  share.Budget `json:"budget"`
+	Budget  quota.Budget `json:"budget"`
 	Ladders []*ladder    `json:"ladders"`
 }
 

@@ -36,7 +36,7 @@ type centre struct {
 	t                *testing.T
 	dir, folder, key string
 	id               *trust.Identity
-	keeper           *Keeper
+	keeper           *Nightly
 	monitor          *monitor.Monitor
 
 	mu        sync.Mutex

@@ -17,7 +17,7 @@ const (
 	firstWithin = time.Hour
 )
 
-func (k *Keeper) register() {
+func (k *Nightly) register() {
 	k.cfg.Monitor.Trouble(k.troubles)
 	k.cfg.Monitor.Gauges("hive_backup_last_success_timestamp_seconds", "When the newest checked backup was made; 0: there is none. Only where backups are set up.", nil,
 		func(sample monitor.Sample) {
@@ -27,7 +27,7 @@ func (k *Keeper) register() {
 		})
 }
 
-func (k *Keeper) troubles() (out []monitor.Trouble) {
+func (k *Nightly) troubles() (out []monitor.Trouble) {
 	add := func(code, zh, en string, args ...any) {
 		out = append(out, monitor.Trouble{Code: code, Text: alerts.Textf(zh, en, args...)})
 	}

@@ -37,7 +37,7 @@ type target struct {
 }
 
 // manifest describes the station as it is now.
-func (k *Keeper) manifest(number int) Manifest {
+func (k *Nightly) manifest(number int) Manifest {
 	m := Manifest{
 		Version: manifestVersion, County: k.cfg.Self.County, Station: k.cfg.Self.Station, Number: number, At: k.cfg.Peer.Now(),
 		Voters: map[alerts.CellID][]alerts.StationID{}, Settings: k.current().station.Backup,
@@ -52,7 +52,7 @@ func (k *Keeper) manifest(number int) Manifest {
 	return m
 }
 
-func (k *Keeper) missing() (m Missing) {
+func (k *Nightly) missing() (m Missing) {
 	m.Texts, m.Photos = k.cfg.Missing()
 	if d := k.cfg.Peer.Directory(); d != nil {
 		here := k.cfg.Peer.Cells()
@@ -66,7 +66,7 @@ func (k *Keeper) missing() (m Missing) {
 }
 
 // writeBackup writes and checks the next backup, and then deletes the surplus.
-func (k *Keeper) writeBackup(ctx context.Context, t target) (Result, error) {
+func (k *Nightly) writeBackup(ctx context.Context, t target) (Result, error) {
 	list, err := t.list()
 	if err != nil {
 		return Result{}, err
@@ -103,7 +103,7 @@ func (k *Keeper) writeBackup(ctx context.Context, t target) (Result, error) {
 	return Result{Folder: t.dir, File: newest(list), Photos: m.Photos, Missing: m.Missing}, err
 }
 
-func (k *Keeper) pack(to io.Writer, station config.Station, m Manifest, photos []string) error {
+func (k *Nightly) pack(to io.Writer, station config.Station, m Manifest, photos []string) error {
 	files, err := find(station.Dir, slices.Concat(keyFiles, otherFiles)...)
 	if err != nil {
 		return err
@@ -141,7 +141,7 @@ type written struct {
 }
 
 // writeChanges brings the small files up to date. last is the newest backup.
-func (k *Keeper) writeChanges(ctx context.Context, t target, last File) error {
+func (k *Nightly) writeChanges(ctx context.Context, t target, last File) error {
 	k.changesMu.Lock()
 	defer k.changesMu.Unlock()
 	if after := fmt.Sprint(t.station.Backup, last.Name); k.written.after != after {
@@ -152,7 +152,7 @@ func (k *Keeper) writeChanges(ctx context.Context, t target, last File) error {
 
 // writeErasures writes each order to erase as the signed event that it is. None is ever deleted: a restored record may
 // lack an order that an older backup still needs.
-func (k *Keeper) writeErasures(ctx context.Context, t target) error {
+func (k *Nightly) writeErasures(ctx context.Context, t target) error {
 	due := map[alerts.Hash]bool{}
 	for _, o := range k.cfg.Peer.Directory().Erasures() {
 		if !k.written.erasures[o.Ref.Event] {
@@ -184,7 +184,7 @@ func (k *Keeper) writeErasures(ctx context.Context, t target) error {
 }
 
 // writeLatest writes the keyFiles, the people and the voters, if they have changed.
-func (k *Keeper) writeLatest(ctx context.Context, t target, number int) error {
+func (k *Nightly) writeLatest(ctx context.Context, t target, number int) error {
 	everybody, err := k.cfg.People()
 	if err != nil {
 		return err

@@ -38,8 +38,8 @@ type Config struct {
 	Log     *zap.Logger
 }
 
-// Ledger lists this station's cards, and reads the lists of others.
-type Ledger struct {
+// Issued lists this station's cards, and reads the lists of others.
+type Issued struct {
 	cfg Config
 
 	mu      sync.Mutex
@@ -49,7 +49,7 @@ type Ledger struct {
 }
 
 // New returns the ledger of a station.
-func New(cfg Config) *Ledger { return &Ledger{cfg: cfg} }
+func New(cfg Config) *Issued { return &Issued{cfg: cfg} }
 
 // mark stands for all cards of one person on one device, renewed ones too.
 func mark(owner alerts.PersonID, device string) alerts.Hash {
@@ -65,7 +65,7 @@ func ownerOf(c access.Card) alerts.PersonID {
 
 // CardCounts reports whether the station by signed a card while it was in service. Without a list of that station, or for a
 // device that has signed in here before, the card's date decides.
-func (l *Ledger) CardCounts(c access.Card, by alerts.StationID) bool {
+func (l *Issued) CardCounts(c access.Card, by alerts.StationID) bool {
 	notice, gone := l.cfg.Keyring.Revocation(by)
 	if !gone {
 		return true
@@ -79,7 +79,7 @@ func (l *Ledger) CardCounts(c access.Card, by alerts.StationID) bool {
 }
 
 // listOf returns the marks that a station has listed, recorded or not.
-func (l *Ledger) listOf(s alerts.StationID) (listed map[alerts.Hash]bool, hasList bool) {
+func (l *Issued) listOf(s alerts.StationID) (listed map[alerts.Hash]bool, hasList bool) {
 	listed = map[alerts.Hash]bool{}
 	note := func(e *alerts.Event) {
 		if b, ok := e.Body.(*alerts.CardsSigned); ok && e.Station == s {
@@ -101,7 +101,7 @@ func (l *Ledger) listOf(s alerts.StationID) (listed map[alerts.Hash]bool, hasLis
 }
 
 // ListCard lists a card that this station has just signed. It waits for no disk and no other station.
-func (l *Ledger) ListCard(c access.Card) {
+func (l *Issued) ListCard(c access.Card) {
 	if l.cfg.Self.Kind.Trusted() {
 		return
 	}
@@ -113,7 +113,7 @@ func (l *Ledger) ListCard(c access.Card) {
 
 // Tick lists what waits, once every station can read it. A box's first list has all devices that it knows: an older program may
 // have signed their cards.
-func (l *Ledger) Tick() {
+func (l *Issued) Tick() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.begun && len(l.waiting) == 0 || !l.mayList() {
@@ -139,14 +139,14 @@ func (l *Ledger) Tick() {
 }
 
 // mayList waits until the box knows a post or centre: just after its start it knows nobody, and so nobody who is older.
-func (l *Ledger) mayList() bool {
+func (l *Issued) mayList() bool {
 	if l.cfg.Self.Kind.Trusted() || !l.cfg.County.Understands(alerts.FormatRights) {
 		return false
 	}
 	return slices.ContainsFunc(l.cfg.County.Stations(), func(s api.StationInfo) bool { return s.Kind.Trusted() })
 }
 
-func (l *Ledger) submitLocked(marks []alerts.Hash) bool {
+func (l *Issued) submitLocked(marks []alerts.Hash) bool {
 	b := &alerts.CardsSigned{Cards: marks}
 	_, err := l.cfg.Door.Make(alerts.Event{Cell: l.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Kind: b.Kind(), Body: b})
 	if err != nil && !l.failing {

@@ -113,7 +113,7 @@ func (n *names) exchange() {
 }
 
 // ExchangeNames keeps the other posts and centres informed of this one's advertised name, and learns theirs, until stop is called.
-func (d *Desk) ExchangeNames() (stop func() error) {
+func (d *Office) ExchangeNames() (stop func() error) {
 	stopped := make(chan struct{})
 	var running sync.WaitGroup
 	running.Go(func() {

@@ -67,8 +67,8 @@ type Config struct {
 	Retire func(via alerts.StationID, request []byte) ([]byte, error)
 }
 
-// Desk answers boxes and admins.
-type Desk struct {
+// Office answers boxes and admins.
+type Office struct {
 	cfg       Config
 	gate      *gate
 	names     *names
@@ -77,8 +77,8 @@ type Desk struct {
 }
 
 // New returns a desk. It starts nothing.
-func New(cfg Config) *Desk {
-	d := &Desk{cfg: cfg, gate: newGate(), names: newNames(cfg), passedOn: make(chan struct{}, maxPassedOn)}
+func New(cfg Config) *Office {
+	d := &Office{cfg: cfg, gate: newGate(), names: newNames(cfg), passedOn: make(chan struct{}, maxPassedOn)}
 	if cfg.Authority != nil {
 		d.registrar = newRegistrar(cfg)
 	}
@@ -103,7 +103,7 @@ type decision struct {
 }
 
 // ServeBox answers a box that is no station yet.
-func (d *Desk) ServeBox(c net.Conn) {
+func (d *Office) ServeBox(c net.Conn) {
 	defer c.Close()
 	source := sourceOf(c.RemoteAddr())
 	if !d.gate.enter(source, time.Now()) {
@@ -132,7 +132,7 @@ func (d *Desk) ServeBox(c net.Conn) {
 
 // Pair approves the box that shows a code for a planned station. The box gets its certificate when it next asks. Errors are
 // *api.Problem.
-func (d *Desk) Pair(ctx context.Context, by alerts.Subject, p api.PairRequest) (api.Paired, error) {
+func (d *Office) Pair(ctx context.Context, by alerts.Subject, p api.PairRequest) (api.Paired, error) {
 	code, ok := parseCode(p.Code)
 	if !ok {
 		return api.Paired{}, notACode().problem()
@@ -155,12 +155,12 @@ func (d *Desk) Pair(ctx context.Context, by alerts.Subject, p api.PairRequest) (
 }
 
 // AskToRetire takes a request of package retirement to the authority.
-func (d *Desk) AskToRetire(ctx context.Context, raw []byte) ([]byte, error) {
+func (d *Office) AskToRetire(ctx context.Context, raw []byte) ([]byte, error) {
 	return d.ask(ctx, request{Retire: raw})
 }
 
 // ask asks the authority, here or at another station.
-func (d *Desk) ask(ctx context.Context, r request) ([]byte, error) {
+func (d *Office) ask(ctx context.Context, r request) ([]byte, error) {
 	if d.registrar != nil {
 		return d.registrar.answer(d.cfg.Self, r)
 	}
@@ -172,7 +172,7 @@ func (d *Desk) ask(ctx context.Context, r request) ([]byte, error) {
 }
 
 // AnswerPost answers another post or centre.
-func (d *Desk) AnswerPost(from alerts.StationID, raw []byte) ([]byte, error) {
+func (d *Office) AnswerPost(from alerts.StationID, raw []byte) ([]byte, error) {
 	if d.registrar == nil {
 		return nil, trust.ErrNoAuthority
 	}

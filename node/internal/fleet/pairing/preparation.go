@@ -40,7 +40,7 @@ func Addresses(first []string, members []gossip.Member, names Advertised, keyrin
 }
 
 // Preparation returns the file for all boxes of the county. Errors are *api.Problem.
-func (d *Desk) Preparation() ([]byte, error) {
+func (d *Office) Preparation() ([]byte, error) {
 	names := d.names.known()
 	names[d.cfg.Self] = d.cfg.Station.Advertised()
 	addrs := Addresses([]string{names[d.cfg.Self]}, d.cfg.Peer.Members(), names, d.cfg.Keyring)

@@ -33,7 +33,7 @@ type box struct {
 	retired trust.Reason       // zero: it is in service
 }
 
-func (d *Desk) decide(via alerts.StationID, r request) (api.Retirement, *api.Problem) {
+func (d *Office) decide(via alerts.StationID, r request) (api.Retirement, *api.Problem) {
 	d.cfg.County.CatchUp()
 	if p, known := d.cfg.People.Person(r.By); !known || !p.Has(alerts.Admin) {
 		return api.Retirement{}, notAdmin()
@@ -58,7 +58,7 @@ func (d *Desk) decide(via alerts.StationID, r request) (api.Retirement, *api.Pro
 }
 
 // find returns a box by its id. The certificate says whether it is a post: an admin can change the list.
-func (d *Desk) find(id alerts.StationID) (box, *api.Problem) {
+func (d *Office) find(id alerts.StationID) (box, *api.Problem) {
 	who, known := d.cfg.Keyring.Who(id)
 	if !known {
 		return box{}, noBox()
@@ -76,7 +76,7 @@ func (d *Desk) find(id alerts.StationID) (box, *api.Problem) {
 	return b, nil
 }
 
-func (d *Desk) member(id alerts.StationID) gossip.Member {
+func (d *Office) member(id alerts.StationID) gossip.Member {
 	all := d.cfg.Peer.Members()
 	if k := slices.IndexFunc(all, func(m gossip.Member) bool { return m.Station == id }); k >= 0 {
 		return all[k]
@@ -84,7 +84,7 @@ func (d *Desk) member(id alerts.StationID) gossip.Member {
 	return gossip.Member{}
 }
 
-func (d *Desk) retire(via alerts.StationID, r request) *api.Problem {
+func (d *Office) retire(via alerts.StationID, r request) *api.Problem {
 	why, known := map[string]trust.Reason{"replace": trust.Replaced, "expel": trust.Expelled}[r.Do.How]
 	if !known {
 		return unknownWay()
@@ -122,7 +122,7 @@ func plain(name string) string { return strings.Join(strings.Fields(width.Fold.S
 
 // checkCount counts the revocations themselves, so that neither a restart nor a restore begins the day again. They are dated by
 // this machine's clock, which may have been set back since.
-func (d *Desk) checkCount(b box) *api.Problem {
+func (d *Office) checkCount(b box) *api.Problem {
 	var ages []time.Duration
 	for _, n := range d.cfg.Keyring.Revocations() {
 		age := time.Since(time.Unix(n.At, 0))
@@ -138,7 +138,7 @@ func (d *Desk) checkCount(b box) *api.Problem {
 }
 
 // revoke signs the revocation and puts it in force here, from where it spreads. An expelled box has the gossip key, so that changes.
-func (d *Desk) revoke(b box, why trust.Reason, by alerts.PersonID) error {
+func (d *Office) revoke(b box, why trust.Reason, by alerts.PersonID) error {
 	notice, err := d.cfg.Authority.Revoke(b.id, why)
 	if err != nil {
 		return err

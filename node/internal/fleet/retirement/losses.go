@@ -12,7 +12,7 @@ import (
 )
 
 // describe says what each way that is still open would take away.
-func (d *Desk) describe(b box) api.Retirement {
+func (d *Office) describe(b box) api.Retirement {
 	out := api.Retirement{Station: b.id, Place: d.cfg.County.Entry(b.id).ID, Name: b.name, Alive: b.member.Alive, Former: d.formerBoxes(b.id)}
 	switch {
 	case b.retired != 0:
@@ -34,7 +34,7 @@ func (d *Desk) describe(b box) api.Retirement {
 }
 
 // formerBoxes returns the boxes of the same place that are out of service but not expelled, the latest first.
-func (d *Desk) formerBoxes(id alerts.StationID) (out []api.FormerBox) {
+func (d *Office) formerBoxes(id alerts.StationID) (out []api.FormerBox) {
 	place := d.cfg.County.Entry(id).ID
 	for _, n := range d.cfg.Keyring.Revocations() {
 		samePlace := n.Station == id || place != "" && d.cfg.County.Entry(n.Station).ID == place
@@ -47,7 +47,7 @@ func (d *Desk) formerBoxes(id alerts.StationID) (out []api.FormerBox) {
 }
 
 // lostAtPlace is what the village lacks until it has a box again.
-func (d *Desk) lostAtPlace(b box) []alerts.Text {
+func (d *Office) lostAtPlace(b box) []alerts.Text {
 	out := []alerts.Text{alerts.Textf("配上新设备之前，%s没有站点屏可用。人员名单和已上报的事都保留。",
 		"%s has no kiosk until a box is paired with it. Its people and the reports that the county has are kept.", b.name)}
 	if d.cfg.County.Entry(b.id).ID == "" {
@@ -83,7 +83,7 @@ func lostByReplacing(b box) (out []alerts.Text) {
 		"Phones that enrolled there keep working. Those that enrolled while it was cut off need a new invitation."))
 }
 
-func (d *Desk) lostByExpelling(b box) []alerts.Text {
+func (d *Office) lostByExpelling(b box) []alerts.Text {
 	wipe := alerts.Textf("它一联网就会清空自己。在那之前，拿到它的人可能看到里面的姓名、电话和报警。",
 		"It wipes itself as soon as it is online. Until then, whoever has it may read its names, numbers and reports.")
 	if b.older() {

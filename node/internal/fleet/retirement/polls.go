@@ -27,7 +27,7 @@ type cellVoters struct {
 }
 
 // poll asks stations at the same time, and returns their answers in order. That of a silent one is empty.
-func (d *Desk) poll(q question, to ...alerts.StationID) []cellVoters {
+func (d *Office) poll(q question, to ...alerts.StationID) []cellVoters {
 	answers := make([]cellVoters, len(to))
 	var asking sync.WaitGroup
 	for k, s := range to {
@@ -37,7 +37,7 @@ func (d *Desk) poll(q question, to ...alerts.StationID) []cellVoters {
 	return answers
 }
 
-func (d *Desk) serve(q question) cellVoters {
+func (d *Office) serve(q question) cellVoters {
 	if q.Release != "" && !d.isPost(q.Release) {
 		d.cfg.Peer.ReleaseVoter(q.Cell, q.Release)
 	}
@@ -48,7 +48,7 @@ func (d *Desk) serve(q question) cellVoters {
 	return cellVoters{Leader: status.Leader, Voters: status.Voters}
 }
 
-func (d *Desk) isPost(s alerts.StationID) bool {
+func (d *Office) isPost(s alerts.StationID) bool {
 	kind, _ := d.cfg.Keyring.Kind(s)
 	return kind.Trusted()
 }

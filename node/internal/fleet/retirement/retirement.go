@@ -56,16 +56,16 @@ type Config struct {
 	Ask func(ctx context.Context, request []byte) ([]byte, error)
 }
 
-// Desk answers admins, and at the station with the authority other posts too.
-type Desk struct {
+// Office answers admins, and at the station with the authority other posts too.
+type Office struct {
 	cfg      Config
 	calls    *meshcall.Caller[question, cellVoters]
 	retiring sync.Mutex // held from the checks until the revocation is in force here
 }
 
 // New returns a desk. It starts nothing.
-func New(cfg Config) *Desk {
-	d := &Desk{cfg: cfg}
+func New(cfg Config) *Office {
+	d := &Office{cfg: cfg}
 	d.calls = meshcall.New(meshcall.Config{Self: cfg.Self, Peer: cfg.Peer, Trusted: d.isPost, Topic: votersTopic, Again: askAgain},
 		func(q question, reply func(cellVoters)) { reply(d.serve(q)) })
 	return d
@@ -85,16 +85,16 @@ type answer struct {
 }
 
 // Preview says what retiring a box would take away, or why it cannot be done now. Errors are *api.Problem.
-func (d *Desk) Preview(ctx context.Context, by alerts.Subject, box alerts.StationID) (api.Retirement, error) {
+func (d *Office) Preview(ctx context.Context, by alerts.Subject, box alerts.StationID) (api.Retirement, error) {
 	return d.ask(ctx, request{By: by.Person, Box: box})
 }
 
 // Retire revokes a box. Asking again changes nothing. Errors are *api.Problem.
-func (d *Desk) Retire(ctx context.Context, by alerts.Subject, box alerts.StationID, do api.RetireRequest) (api.Retirement, error) {
+func (d *Office) Retire(ctx context.Context, by alerts.Subject, box alerts.StationID, do api.RetireRequest) (api.Retirement, error) {
 	return d.ask(ctx, request{By: by.Person, Box: box, Do: &do})
 }
 
-func (d *Desk) ask(ctx context.Context, r request) (api.Retirement, error) {
+func (d *Office) ask(ctx context.Context, r request) (api.Retirement, error) {
 	var out answer
 	raw, _ := json.Marshal(r) // these types always encode
 	raw, err := d.cfg.Ask(ctx, raw)
@@ -115,7 +115,7 @@ func (d *Desk) ask(ctx context.Context, r request) (api.Retirement, error) {
 }
 
 // Answer decides a request that came by way of a post or centre. It needs the authority.
-func (d *Desk) Answer(via alerts.StationID, raw []byte) ([]byte, error) {
+func (d *Office) Answer(via alerts.StationID, raw []byte) ([]byte, error) {
 	var r request
 	if err := json.Unmarshal(raw, &r); err != nil {
 		return nil, err

@@ -23,7 +23,7 @@ type handover struct {
 }
 
 // releaseVotes returns nil once every cell keeps its majority without the box.
-func (d *Desk) releaseVotes(b box) *api.Problem {
+func (d *Office) releaseVotes(b box) *api.Problem {
 	for begin := time.Now(); ; time.Sleep(releaseEvery) {
 		open, refused := d.checkVoters(b)
 		if refused != nil || len(open) == 0 {
@@ -44,7 +44,7 @@ func (d *Desk) releaseVotes(b box) *api.Problem {
 }
 
 // checkVoters returns what the box has to hand over, or why a cell cannot do without it. It changes nothing.
-func (d *Desk) checkVoters(b box) (open []handover, _ *api.Problem) {
+func (d *Office) checkVoters(b box) (open []handover, _ *api.Problem) {
 	if b.retired != 0 {
 		return nil, nil
 	}
@@ -74,7 +74,7 @@ func (d *Desk) checkVoters(b box) (open []handover, _ *api.Problem) {
 }
 
 // cellsOf returns the cells in which a box may vote. One that was moved votes in its former cell until it is replaced there.
-func (d *Desk) cellsOf(id alerts.StationID) []alerts.CellID {
+func (d *Office) cellsOf(id alerts.StationID) []alerts.CellID {
 	peer := d.cfg.Peer
 	who, _ := d.cfg.Keyring.Who(id)
 	cells := []alerts.CellID{peer.HomeCell(), peer.CellOf(id), who.Cell}
@@ -96,7 +96,7 @@ func (d *Desk) cellsOf(id alerts.StationID) []alerts.CellID {
 
 // votersOf asks the posts and centres that follow a cell, unless this station votes there. It prefers an answer with a leader,
 // and then a voter's: the others hear of a change a second later.
-func (d *Desk) votersOf(cell alerts.CellID) cellVoters {
+func (d *Office) votersOf(cell alerts.CellID) cellVoters {
 	best := d.serve(question{Cell: cell})
 	if slices.Contains(best.Voters, d.cfg.Self) {
 		return best
@@ -112,7 +112,7 @@ func (d *Desk) votersOf(cell alerts.CellID) cellVoters {
 
 // silentAmong returns the voters that cannot be counted on. Gossip takes a while to miss a station,
 // so it is believed only of an older program, which answers no poll.
-func (d *Desk) silentAmong(voters []alerts.StationID, cell alerts.CellID) (silent []alerts.StationID) {
+func (d *Office) silentAmong(voters []alerts.StationID, cell alerts.CellID) (silent []alerts.StationID) {
 	var asked []alerts.StationID
 	for _, s := range voters {
 		switch m := d.member(s); {
@@ -130,7 +130,7 @@ func (d *Desk) silentAmong(voters []alerts.StationID, cell alerts.CellID) (silen
 	return silent
 }
 
-func (d *Desk) livePosts() (out []alerts.StationID) {
+func (d *Office) livePosts() (out []alerts.StationID) {
 	for _, m := range d.cfg.Peer.Members() {
 		if m.Alive && d.isPost(m.Station) {
 			out = append(out, m.Station)
@@ -140,12 +140,12 @@ func (d *Desk) livePosts() (out []alerts.StationID) {
 }
 
 // hasPost reports whether a post or centre of the cell could take over from its only voter.
-func (d *Desk) hasPost(cell alerts.CellID) bool {
+func (d *Office) hasPost(cell alerts.CellID) bool {
 	return slices.ContainsFunc(d.livePosts(), func(s alerts.StationID) bool { return d.cfg.Peer.CellOf(s) == cell })
 }
 
 // losesMajority chooses the remedy.
-func (d *Desk) losesMajority(b box, silent []alerts.StationID) *api.Problem {
+func (d *Office) losesMajority(b box, silent []alerts.StationID) *api.Problem {
 	var names []string
 	for _, s := range silent {
 		names = append(names, cmp.Or(d.cfg.County.Entry(s).Name, d.member(s).Name, string(s)))

@@ -26,7 +26,7 @@ func conflict(code, zh, en string, args ...any) *api.Problem {
 }
 
 // Upload checks a release file, stores its packages and offers it to the county. Nothing is stored unless all of it is good.
-func (k *Keeper) Upload(ctx context.Context, by alerts.Subject, file io.Reader) (api.Submitted, error) {
+func (k *Upgrader) Upload(ctx context.Context, by alerts.Subject, file io.Reader) (api.Submitted, error) {
 	key, err := k.cfg.Box.keyFor(k.cfg.Records.Directory().Offered())
 	if err != nil {
 		return api.Submitted{}, problem(http.StatusConflict, "upgrades_off", alerts.TextOf(err))
@@ -48,7 +48,7 @@ func (k *Keeper) Upload(ctx context.Context, by alerts.Subject, file io.Reader) 
 	return k.cfg.Door.Govern(ctx, by, uuid.NewString(), set)
 }
 
-func (k *Keeper) mayReplace() error {
+func (k *Upgrader) mayReplace() error {
 	if err := k.noWave(); err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (k *Keeper) mayReplace() error {
 	return nil
 }
 
-func (k *Keeper) noWave() error {
+func (k *Upgrader) noWave() error {
 	if r := k.cfg.Records.Directory().Offered(); r != nil && len(r.Wave) > 0 {
 		return conflict("upgrade_running", "%s 正在安装 %s。请先暂停升级，等它们装完再试", "%s are installing %s; stop the upgrade, and try again when they have finished",
 			k.names().of(r.Wave), r.Version)
@@ -67,7 +67,7 @@ func (k *Keeper) noWave() error {
 	return nil
 }
 
-func (k *Keeper) store(file io.Reader, key release.Key) (*alerts.ReleaseSet, error) {
+func (k *Upgrader) store(file io.Reader, key release.Key) (*alerts.ReleaseSet, error) {
 	store := k.cfg.Mesh.Packages()
 	var files []*os.File
 	defer func() {
@@ -104,7 +104,7 @@ func (k *Keeper) store(file io.Reader, key release.Key) (*alerts.ReleaseSet, err
 }
 
 // checkNewer takes the offered release again only where its packages are missing, as after a restore.
-func (k *Keeper) checkNewer(m release.Manifest) error {
+func (k *Upgrader) checkNewer(m release.Manifest) error {
 	r := k.cfg.Records.Directory().Offered()
 	lacks := slices.ContainsFunc(m.Packages, func(p release.Package) bool { return !k.cfg.Mesh.Packages().Has(hashOf(p)) })
 	switch again := r != nil && r.Version == m.Version; {
@@ -142,7 +142,7 @@ func errNoRelease() error {
 }
 
 // Withdraw ends the rollout. Stations that have kept the release go on with it.
-func (k *Keeper) Withdraw(ctx context.Context, by alerts.Subject) (api.Submitted, error) {
+func (k *Upgrader) Withdraw(ctx context.Context, by alerts.Subject) (api.Submitted, error) {
 	if k.cfg.Records.Directory().Offered() == nil {
 		return api.Submitted{}, errNoRelease()
 	}
@@ -153,7 +153,7 @@ func (k *Keeper) Withdraw(ctx context.Context, by alerts.Subject) (api.Submitted
 }
 
 // Order starts, stops or resumes the rollout.
-func (k *Keeper) Order(ctx context.Context, by alerts.Subject, o api.UpgradeOrder) (api.Submitted, error) {
+func (k *Upgrader) Order(ctx context.Context, by alerts.Subject, o api.UpgradeOrder) (api.Submitted, error) {
 	r := k.cfg.Records.Directory().Offered()
 	if r == nil {
 		return api.Submitted{}, errNoRelease()

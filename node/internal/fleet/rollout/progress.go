@@ -13,7 +13,7 @@ import (
 var groupOrder = []api.UpgradeGroup{api.GroupFailed, api.GroupUnable, api.GroupWaiting, api.GroupWorking, api.GroupQueued, api.GroupKept}
 
 // Progress says how far the rollout has come. It may wait some seconds for the coordinator.
-func (k *Keeper) Progress(ctx context.Context) api.Upgrade {
+func (k *Upgrader) Progress(ctx context.Context) api.Upgrade {
 	if k.cfg.Records.Directory().Offered() != nil {
 		k.post.refresh(ctx)
 	}
@@ -29,7 +29,7 @@ func (k *Keeper) Progress(ctx context.Context) api.Upgrade {
 	return out
 }
 
-func (k *Keeper) names() stationNames { return namesOf(k.cfg.County.Stations()) }
+func (k *Upgrader) names() stationNames { return namesOf(k.cfg.County.Stations()) }
 
 func namesOf(stations []api.StationInfo) stationNames {
 	names := stationNames{}

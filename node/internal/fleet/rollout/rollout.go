@@ -71,8 +71,8 @@ type Config struct {
 	Undrain func()
 }
 
-// Keeper is a station's part in upgrades.
-type Keeper struct {
+// Upgrader is a station's part in upgrades.
+type Upgrader struct {
 	cfg Config
 	log *zap.Logger
 
@@ -87,9 +87,9 @@ type Keeper struct {
 }
 
 // New returns a keeper that does nothing before Start. It must be made before the cluster starts following.
-func New(cfg Config) *Keeper {
+func New(cfg Config) *Upgrader {
 	log := cfg.Monitor.Log().Named("rollout")
-	k := &Keeper{cfg: cfg, log: log, post: newMessenger(cfg), packages: newPackages(cfg.Mesh, log), wake: make(chan struct{}, 1)}
+	k := &Upgrader{cfg: cfg, log: log, post: newMessenger(cfg), packages: newPackages(cfg.Mesh, log), wake: make(chan struct{}, 1)}
 	k.local = &local{cfg: cfg, log: log, post: k.post, packages: k.packages}
 	k.coordinator = &coordinator{cfg: cfg, log: log, post: k.post}
 	k.troubles.Store(new([]monitor.Trouble))
@@ -98,7 +98,7 @@ func New(cfg Config) *Keeper {
 }
 
 // Start follows the directory and the installer until Close.
-func (k *Keeper) Start() {
+func (k *Upgrader) Start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	running.Go(func() { k.run(ctx) })
@@ -110,18 +110,18 @@ func (k *Keeper) Start() {
 }
 
 // Close ends what Start began.
-func (k *Keeper) Close() error {
+func (k *Upgrader) Close() error {
 	k.stop()
 	return nil
 }
 
 // DirectoryChanged has the keeper look at the directory. It never blocks.
-func (k *Keeper) DirectoryChanged() { signal(k.wake) }
+func (k *Upgrader) DirectoryChanged() { signal(k.wake) }
 
 // ReportDamage has the packages checked after another station received a damaged piece.
-func (k *Keeper) ReportDamage() { k.packages.doubt() }
+func (k *Upgrader) ReportDamage() { k.packages.doubt() }
 
-func (k *Keeper) run(ctx context.Context) {
+func (k *Upgrader) run(ctx context.Context) {
 	k.local.recover()
 	for {
 		wait := keepUnused
@@ -143,7 +143,7 @@ func (k *Keeper) run(ctx context.Context) {
 }
 
 // look does what is due, and reports whether anything is going on.
-func (k *Keeper) look(ctx context.Context) bool {
+func (k *Upgrader) look(ctx context.Context) bool {
 	inTrial := k.local.followInstaller()
 	r := k.cfg.Records.Directory().Offered()
 	troubles := k.cfg.Box.troubles()

@@ -54,7 +54,7 @@ type Config struct {
 	Keys    *trust.GossipKeys
 	County  *county.County
 	View    *view.View
-	Certs   *certs.Keeper
+	Certs   *certs.Store
 	Server  *listen.Server
 	Monitor *monitor.Monitor
 	Health  func() (api.StationReport, []api.Trouble) // may be nil
@@ -72,7 +72,7 @@ type Reporter struct {
 	keys    *trust.GossipKeys
 	county  *county.County
 	view    *view.View
-	certs   *certs.Keeper
+	certs   *certs.Store
 	server  *listen.Server
 	monitor *monitor.Monitor
 	health  func() (api.StationReport, []api.Trouble)

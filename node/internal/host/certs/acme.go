@@ -14,7 +14,7 @@ import (
 const acmeDir = "acme"
 
 // newACME returns what orders this station's certificate, or nil if ACME is not configured.
-func (k *Keeper) newACME(roots *x509.CertPool) *acme.Manager {
+func (k *Store) newACME(roots *x509.CertPool) *acme.Manager {
 	set := k.cfg.Certificate
 	if set.ACME == "" {
 		return nil
@@ -31,7 +31,7 @@ func (k *Keeper) newACME(roots *x509.CertPool) *acme.Manager {
 }
 
 // acmeWarnings says why the certificate is missing or was not renewed.
-func (k *Keeper) acmeWarnings() []alerts.Text {
+func (k *Store) acmeWarnings() []alerts.Text {
 	problem, shown := k.acme.Warning(), k.certificate.shown.Load()
 	switch {
 	case shown == nil && problem.En == "":

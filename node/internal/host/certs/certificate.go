@@ -72,7 +72,7 @@ func newCertificate(cfg config.Station, now func() time.Time, log *zap.Logger) *
 }
 
 // ReadCertificate reloads the certificate files now, or has a failed ACME order repeated in the background.
-func (k *Keeper) ReadCertificate() {
+func (k *Store) ReadCertificate() {
 	k.certificate.reload()
 	if k.acme != nil {
 		k.acme.Retry()

@@ -46,8 +46,8 @@ type Config struct {
 	Monitor   *monitor.Monitor
 }
 
-// Keeper holds a station's certificates.
-type Keeper struct {
+// Store holds a station's certificates.
+type Store struct {
 	cfg       config.Station
 	self      trust.Who
 	firstCert *x509.Certificate
@@ -69,8 +69,8 @@ type Keeper struct {
 }
 
 // New loads the certificates that the station has. The cluster needs URL and Issuer before it exists, so SetPeer follows.
-func New(cfg Config) *Keeper {
-	k := &Keeper{
+func New(cfg Config) *Store {
+	k := &Store{
 		cfg: cfg.Station, self: cfg.Self, firstCert: cfg.Cert, addr: cfg.Addr, keyring: cfg.Keyring, authority: cfg.Authority,
 		monitor: cfg.Monitor, log: cfg.Monitor.Log(),
 	}
@@ -82,10 +82,10 @@ func New(cfg Config) *Keeper {
 }
 
 // SetPeer must be called before the cluster opens.
-func (k *Keeper) SetPeer(p Peer) { k.peer = p }
+func (k *Store) SetPeer(p Peer) { k.peer = p }
 
 // Start renews the certificates until Close, and announces a changed URL. The cluster must be open.
-func (k *Keeper) Start() {
+func (k *Store) Start() {
 	k.report()
 	k.certificate.now = k.peer.Now
 	k.certificate.onChange = func() { k.peer.SetHTTP(k.URL()) }
@@ -99,21 +99,21 @@ func (k *Keeper) Start() {
 
 // StartACME orders and renews the certificate until Close, if it comes by ACME. The station must be serving already: the
 // authority connects to it.
-func (k *Keeper) StartACME() {
+func (k *Store) StartACME() {
 	if k.acme != nil {
 		k.running.Go(func() { k.acme.Run(k.ctx) })
 	}
 }
 
 // Close ends what Start and StartACME began.
-func (k *Keeper) Close() error {
+func (k *Store) Close() error {
 	k.cancel()
 	k.running.Wait()
 	return nil
 }
 
 // Secure returns the TLS configuration for browsers, and the station's handler with the answers to ACME's challenges added.
-func (k *Keeper) Secure(h http.Handler) (*tls.Config, http.Handler) {
+func (k *Store) Secure(h http.Handler) (*tls.Config, http.Handler) {
 	secure := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: k.certificate.get}
 	if k.acme != nil {
 		h, secure.GetConfigForClient = k.acme.Handler(h), k.acme.ConfigForClient
@@ -122,7 +122,7 @@ func (k *Keeper) Secure(h http.Handler) (*tls.Config, http.Handler) {
 }
 
 // Shown returns the certificate that browsers see; nil: there is none.
-func (k *Keeper) Shown() *x509.Certificate {
+func (k *Store) Shown() *x509.Certificate {
 	if shown := k.certificate.shown.Load(); shown != nil {
 		return shown.Leaf
 	}

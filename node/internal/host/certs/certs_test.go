@@ -22,7 +22,7 @@ import (
 
 // line is the mesh as the village sees it: one post, which answers while post is set.
 type line struct {
-	post      atomic.Pointer[Keeper]
+	post      atomic.Pointer[Store]
 	announced atomic.Value
 }
 
@@ -44,7 +44,7 @@ func TestAStationStartsWithoutACertificateAndGetsOneFromTheCounty(t *testing.T) 
 	synctest.Test(t, func(t *testing.T) {
 		authority := must(trust.NewAuthority("yongqing", t.TempDir()))
 		web := must(authority.CreateWebAuthority("yongqing.example", false))
-		keeper := func(id alerts.StationID, kind alerts.StationKind, has *trust.Authority, peer Peer) *Keeper {
+		keeper := func(id alerts.StationID, kind alerts.StationKind, has *trust.Authority, peer Peer) *Store {
 			self := must(authority.NewStation(trust.Who{County: "yongqing", Cell: "yongqing", Kind: kind, Station: id, Name: string(id)}))
 			k := New(Config{
 				Station: config.Station{Dir: t.TempDir(), HTTP: "0.0.0.0:443"}, Self: self.Who, Cert: self.Cert, Addr: &net.TCPAddr{Port: 443},

@@ -23,7 +23,7 @@ const (
 var errNoAuthority = errors.New("no station with the county's authority was reached")
 
 // issueIdentity renews a station's certificate for the mesh, where the county's authority is.
-func (k *Keeper) issueIdentity(s alerts.StationID) (reply trust.WebCertResponse) {
+func (k *Store) issueIdentity(s alerts.StationID) (reply trust.WebCertResponse) {
 	if k.authority == nil {
 		reply.Error = errNoAuthority.Error()
 		return reply
@@ -38,7 +38,7 @@ func (k *Keeper) issueIdentity(s alerts.StationID) (reply trust.WebCertResponse)
 }
 
 // keepIdentityNew renews this station's certificate for the mesh in the last year of its life, until ctx ends.
-func (k *Keeper) keepIdentityNew(ctx context.Context) {
+func (k *Store) keepIdentityNew(ctx context.Context) {
 	first := 0
 	for wait := time.Minute; ; wait = identityCheck { // a station that is mostly off must get to it, too
 		select {
@@ -61,7 +61,7 @@ func (k *Keeper) keepIdentityNew(ctx context.Context) {
 }
 
 // renewIdentity asks this station itself, then certificateAskMax others starting at index first.
-func (k *Keeper) renewIdentity(ctx context.Context, first int) error {
+func (k *Store) renewIdentity(ctx context.Context, first int) error {
 	if k.authority != nil {
 		return k.useIdentity(k.issueIdentity(k.self.Station))
 	}
@@ -80,7 +80,7 @@ func (k *Keeper) renewIdentity(ctx context.Context, first int) error {
 
 // useIdentity puts a renewed certificate into the keyring, from which the mesh port takes it. The keyring refuses one
 // that the authority did not sign or that is for another key.
-func (k *Keeper) useIdentity(reply trust.WebCertResponse) error {
+func (k *Store) useIdentity(reply trust.WebCertResponse) error {
 	if reply.Error != "" {
 		return errors.New(reply.Error)
 	}

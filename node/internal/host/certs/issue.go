@@ -48,7 +48,7 @@ var certificateRetry = retry.Backoff{First: 15 * time.Second, Longest: 15 * time
 var errNoCertificateForStation = alerts.Mistakef("那里没有给本站的证书", "no certificate is stored here for this station")
 
 // Issuer returns the handler for certificate requests of other stations, or nil if this station issues none.
-func (k *Keeper) Issuer() func(alerts.StationID, trust.WebCertRequest) trust.WebCertResponse {
+func (k *Store) Issuer() func(alerts.StationID, trust.WebCertRequest) trust.WebCertResponse {
 	if k.cfg.Demo || k.authority == nil && k.cfg.Certificate.Others == "" {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (k *Keeper) Issuer() func(alerts.StationID, trust.WebCertRequest) trust.Web
 }
 
 // IssueDate returns the date for a new certificate, or why none is issued now.
-func (k *Keeper) IssueDate() (time.Time, error) {
+func (k *Store) IssueDate() (time.Time, error) {
 	if _, disputed := k.peer.TimeDispute(); disputed {
 		return time.Time{}, alerts.Mistakef("全县的时间有分歧，暂不发证书：请校准派出所和中心的时钟，或请管理员在“站点”页确认时间",
 			"no certificate is issued while the county's time is in dispute: set the clocks of the posts and centres, or have an admin confirm the time on the stations page")
@@ -66,7 +66,7 @@ func (k *Keeper) IssueDate() (time.Time, error) {
 
 // issueCertificate answers a certificate request with the certificate file stored for that station, else with one
 // signed by the county's web authority.
-func (k *Keeper) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) (reply trust.WebCertResponse) {
+func (k *Store) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) (reply trust.WebCertResponse) {
 	if ask.Identity {
 		return k.issueIdentity(s)
 	}
@@ -110,7 +110,7 @@ func (k *Keeper) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) 
 }
 
 // storedCertificateFor loads the certificate of another station from STATION.crt and STATION.key.
-func (k *Keeper) storedCertificateFor(s alerts.StationID) (tls.Certificate, error) {
+func (k *Store) storedCertificateFor(s alerts.StationID) (tls.Certificate, error) {
 	if k.cfg.Certificate.Others == "" {
 		return tls.Certificate{}, errNoCertificateForStation
 	}
@@ -129,12 +129,12 @@ func (k *Keeper) storedCertificateFor(s alerts.StationID) (tls.Certificate, erro
 }
 
 // AsksTheCounty reports whether people reach this station over the network without a configured certificate.
-func (k *Keeper) AsksTheCounty() bool {
+func (k *Store) AsksTheCounty() bool {
 	return k.cfg.Certificate.Cert == "" && k.cfg.Certificate.ACME == "" && !config.IsLoopback(k.cfg.HTTP)
 }
 
 // keepCertificateNew requests this station's certificate and the web authority's root periodically until ctx ends.
-func (k *Keeper) keepCertificateNew(ctx context.Context) {
+func (k *Store) keepCertificateNew(ctx context.Context) {
 	backoff, failures := certificateRetry, 0
 	if !k.AsksTheCounty() {
 		backoff.Longest = certificateRefresh // only the root certificate is requested, and that is not urgent
@@ -160,7 +160,7 @@ func (k *Keeper) keepCertificateNew(ctx context.Context) {
 
 // requestCertificate asks this station itself, then certificateAskMax others starting at index first. nil means that
 // the present certificate is up to date.
-func (k *Keeper) requestCertificate(ctx context.Context, first int) error {
+func (k *Store) requestCertificate(ctx context.Context, first int) error {
 	ask, key, err := k.certificateRequest()
 	if err != nil {
 		return err
@@ -187,7 +187,7 @@ func (k *Keeper) requestCertificate(ctx context.Context, first int) error {
 }
 
 // certificateRequest builds the request and the key that the new certificate is for.
-func (k *Keeper) certificateRequest() (ask trust.WebCertRequest, key *ecdsa.PrivateKey, err error) {
+func (k *Store) certificateRequest() (ask trust.WebCertRequest, key *ecdsa.PrivateKey, err error) {
 	if !k.AsksTheCounty() {
 		return ask, nil, nil
 	}
@@ -203,7 +203,7 @@ func (k *Keeper) certificateRequest() (ask trust.WebCertRequest, key *ecdsa.Priv
 
 // certificateSources returns the live stations, most likely issuers first: the configured seeds, then posts and
 // centres.
-func (k *Keeper) certificateSources() (out []alerts.StationID) {
+func (k *Store) certificateSources() (out []alerts.StationID) {
 	rank := func(m gossip.Member) int {
 		switch {
 		case slices.Contains(k.cfg.Seeds, m.Mesh):
@@ -222,7 +222,7 @@ func (k *Keeper) certificateSources() (out []alerts.StationID) {
 }
 
 // acceptCertificate stores what another station issued. nil also means that it has nothing newer.
-func (k *Keeper) acceptCertificate(from alerts.StationID, reply trust.WebCertResponse, key *ecdsa.PrivateKey) error {
+func (k *Store) acceptCertificate(from alerts.StationID, reply trust.WebCertResponse, key *ecdsa.PrivateKey) error {
 	if reply.Root != nil {
 		if err := k.storeWebRoot(*reply.Root); err != nil {
 			return err
@@ -256,7 +256,7 @@ func (k *Keeper) acceptCertificate(from alerts.StationID, reply trust.WebCertRes
 }
 
 // storeWebRoot verifies and stores the web authority's root certificate, which office PCs download here.
-func (k *Keeper) storeWebRoot(w trust.WebRoot) error {
+func (k *Store) storeWebRoot(w trust.WebRoot) error {
 	if _, err := k.keyring.CheckWebRoot(w); err != nil {
 		return fmt.Errorf("the county's web authority: %w", err)
 	}
@@ -274,7 +274,7 @@ func (k *Keeper) storeWebRoot(w trust.WebRoot) error {
 }
 
 // loadWebRoot loads the root certificate that storeWebRoot wrote.
-func (k *Keeper) loadWebRoot() {
+func (k *Store) loadWebRoot() {
 	b, err := os.ReadFile(filepath.Join(k.cfg.Dir, webRootFile))
 	var w trust.WebRoot
 	if err == nil {
@@ -291,7 +291,7 @@ func (k *Keeper) loadWebRoot() {
 }
 
 // WebRoot returns the web authority's root certificate, or nil if it is unknown.
-func (k *Keeper) WebRoot() []byte {
+func (k *Store) WebRoot() []byte {
 	if w := k.webRoot.Load(); w != nil {
 		return w.DER
 	}
@@ -300,7 +300,7 @@ func (k *Keeper) WebRoot() []byte {
 
 // openWebAuthority creates the county's web authority at the station that has the county's authority, for the domain
 // of that station's URL.
-func (k *Keeper) openWebAuthority() {
+func (k *Store) openWebAuthority() {
 	k.loadWebRoot()
 	domain, ok := strings.CutPrefix(config.HostOf(k.cfg.URL), string(k.self.Station)+".")
 	if k.authority == nil || k.cfg.Demo || !ok {

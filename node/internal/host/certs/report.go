@@ -11,7 +11,7 @@ import (
 )
 
 // report registers what an operator sees of the certificates.
-func (k *Keeper) report() {
+func (k *Store) report() {
 	k.monitor.Warn(k.warnings)
 	k.monitor.Trouble(k.troubles)
 	k.monitor.Include("certificates.json", func() any { return k.Certificates() })
@@ -41,7 +41,7 @@ func (k *Keeper) report() {
 }
 
 // warnings lists what prevents people from opening this station in a browser, and certificates that were not renewed.
-func (k *Keeper) warnings() []alerts.Text {
+func (k *Store) warnings() []alerts.Text {
 	out := slices.Concat(k.certificate.warnings(), k.expiryWarnings())
 	if k.acme != nil {
 		return append(out, k.acmeWarnings()...)
@@ -53,7 +53,7 @@ func (k *Keeper) warnings() []alerts.Text {
 }
 
 // Until returns when the first of this station's own certificates ends.
-func (k *Keeper) Until() (first time.Time) {
+func (k *Store) Until() (first time.Time) {
 	for _, s := range k.ownCertificates() {
 		if until := time.Time(s.Until); s.Use != UseWebRoot && (first.IsZero() || until.Before(first)) {
 			first = until

@@ -45,12 +45,12 @@ type Status struct {
 const handedOutRefresh = 10 * time.Minute
 
 // Certificates lists the certificates on which this station depends, and those that it hands out.
-func (k *Keeper) Certificates() []Status {
+func (k *Store) Certificates() []Status {
 	k.readHandedOut()
 	return append(k.ownCertificates(), k.handedOutCertificates()...)
 }
 
-func (k *Keeper) ownCertificates() (list []Status) {
+func (k *Store) ownCertificates() (list []Status) {
 	now := k.peer.Now()
 	if shown := k.certificate.shown.Load(); shown != nil {
 		s := certificateStatus(UseWeb, shown.Leaf, now)
@@ -77,7 +77,7 @@ func (k *Keeper) ownCertificates() (list []Status) {
 }
 
 // MeshCertificate returns the certificate by which other stations know this one.
-func (k *Keeper) MeshCertificate() (*x509.Certificate, error) {
+func (k *Store) MeshCertificate() (*x509.Certificate, error) {
 	der, ok := k.keyring.Cert(k.self.Station)
 	if !ok {
 		return k.firstCert, nil
@@ -96,7 +96,7 @@ func certificateStatus(use Use, c *x509.Certificate, now time.Time) Status {
 }
 
 // watchHandedOut reads the certificates of other stations until ctx ends. /readyz and /metrics must not: the disk may hang.
-func (k *Keeper) watchHandedOut(ctx context.Context) {
+func (k *Store) watchHandedOut(ctx context.Context) {
 	for k.cfg.Certificate.Others != "" {
 		k.readHandedOut()
 		select {
@@ -108,14 +108,14 @@ func (k *Keeper) watchHandedOut(ctx context.Context) {
 }
 
 // handedOutCertificates returns what readHandedOut read last.
-func (k *Keeper) handedOutCertificates() []Status {
+func (k *Store) handedOutCertificates() []Status {
 	if list := k.handedOut.Load(); list != nil {
 		return *list
 	}
 	return nil
 }
 
-func (k *Keeper) readHandedOut() {
+func (k *Store) readHandedOut() {
 	if k.cfg.Certificate.Others == "" {
 		return
 	}
@@ -153,7 +153,7 @@ func readLeaf(path string) (*x509.Certificate, error) {
 }
 
 // expiryWarnings reports certificates that should have been renewed. The web certificate has warnings of its own.
-func (k *Keeper) expiryWarnings() (out []alerts.Text) {
+func (k *Store) expiryWarnings() (out []alerts.Text) {
 	if k.cfg.Demo {
 		return nil
 	}

@@ -9,7 +9,7 @@ import (
 
 // troubles reports the first certificate that should have been renewed, or else a renewal that fails while there is still time.
 // All stations have the same web root, so only posts and centres report that.
-func (k *Keeper) troubles() []monitor.Trouble {
+func (k *Store) troubles() []monitor.Trouble {
 	if k.cfg.Demo {
 		return nil
 	}
@@ -27,7 +27,7 @@ func (k *Keeper) troubles() []monitor.Trouble {
 }
 
 // failure says why ACME or the configured files gave no new web certificate, and what to do; empty if nothing has failed.
-func (k *Keeper) failure() alerts.Text {
+func (k *Store) failure() alerts.Text {
 	if k.acme != nil {
 		return k.acme.Explanation()
 	}
@@ -38,7 +38,7 @@ func (k *Keeper) failure() alerts.Text {
 }
 
 // advice says why a certificate was not renewed, as far as that is known, and what to do.
-func (k *Keeper) advice(use Use) alerts.Text {
+func (k *Store) advice(use Use) alerts.Text {
 	switch failure := k.failure(); {
 	case use == UseMesh:
 		return alerts.Textf("请让保管全县签发密钥的站点（一般是中心）开机联网，并确认全县的时间没有分歧，之后会自动续期。",

@@ -18,7 +18,7 @@ func outsideURL(name, port string) string {
 
 // outside returns the station's public URL: the configured one, else one built from the name in its certificate, else
 // "".
-func (k *Keeper) outside() string {
+func (k *Store) outside() string {
 	if k.cfg.Demo {
 		return ""
 	}
@@ -36,7 +36,7 @@ func (k *Keeper) outside() string {
 }
 
 // URL returns the station's public URL, or its local one if it has no public URL.
-func (k *Keeper) URL() string {
+func (k *Store) URL() string {
 	if out := k.outside(); out != "" {
 		return out
 	}
@@ -44,4 +44,4 @@ func (k *Keeper) URL() string {
 }
 
 // LocalURL returns the URL at which programs on this machine reach the station.
-func (k *Keeper) LocalURL() string { return "http://" + k.addr.String() }
+func (k *Store) LocalURL() string { return "http://" + k.addr.String() }

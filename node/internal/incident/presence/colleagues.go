@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 )
 
 // A station whose people may see others on their phones names them to other stations: it asks. Each of those answers with the
@@ -34,7 +34,7 @@ const (
 
 // Colleagues exchanges the positions that phones show.
 type Colleagues struct {
-	clock *agreed.Clock
+	clock *agreedtime.Clock
 
 	mu       sync.Mutex
 	offer    api.ColleagueOffer
@@ -76,7 +76,7 @@ type cast struct {
 	to    alerts.StationID
 }
 
-func newColleagues(clock *agreed.Clock) *Colleagues {
+func newColleagues(clock *agreedtime.Clock) *Colleagues {
 	return &Colleagues{
 		clock: clock,
 		asks:  map[alerts.StationID]ask{}, answers: map[alerts.StationID]answer{},

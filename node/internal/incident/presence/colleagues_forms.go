@@ -9,7 +9,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 )
 
 // These limits keep a message within a frame. What is beyond them is left out.
@@ -111,7 +111,7 @@ func decodeAsk(b []byte) (a ask, ended bool, err error) {
 }
 
 // encodeAnswer returns at least one part.
-func encodeAnswer(clock *agreed.Clock, people []api.Colleague, wide []alerts.StationID) (out [][]byte) {
+func encodeAnswer(clock *agreedtime.Clock, people []api.Colleague, wide []alerts.StationID) (out [][]byte) {
 	parts := slices.Collect(slices.Chunk(people[:min(len(people), maxParts*colleaguesPerCast)], colleaguesPerCast))
 	if len(parts) == 0 {
 		parts = append(parts, nil)
@@ -131,7 +131,7 @@ func encodeAnswer(clock *agreed.Clock, people []api.Colleague, wide []alerts.Sta
 	return out
 }
 
-func decodeAnswer(clock *agreed.Clock, b []byte) (f answerForm, people []api.Colleague, err error) {
+func decodeAnswer(clock *agreedtime.Clock, b []byte) (f answerForm, people []api.Colleague, err error) {
 	if err := wire.Strict.Unmarshal(b, &f); err != nil {
 		return f, nil, fmt.Errorf("%w: colleagues: %w", wire.ErrMalformed, err)
 	}

@@ -10,7 +10,7 @@ import (
 	"hivemesh/cluster/pending"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/harness/roomtest"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 )
 
 // leaderAtTheBox returns a box whose leader has asked the post, and a function by which the post offers him n searchers.
@@ -29,7 +29,7 @@ func leaderAtTheBox(t *testing.T) (box, post *station, offer func(n int)) {
 				Position: api.Position{Person: p, Point: alerts.Point{Lon: 116.5, Lat: 39.32}, At: time.Now(), Step: alerts.KindEnRoute},
 			})
 		}
-		for _, b := range encodeAnswer(agreed.New(time.Now), people, nil) {
+		for _, b := range encodeAnswer(agreedtime.New(time.Now), people, nil) {
 			if len(b) > pending.MaxCast {
 				t.Errorf("a message of %d bytes would not be sent", len(b))
 			}

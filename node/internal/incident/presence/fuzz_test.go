@@ -8,12 +8,12 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 )
 
 // FuzzCast: soft state from any peer leaves only valid positions and plausible counts.
 func FuzzCast(f *testing.F) {
-	p := newPositions(agreed.New(time.Now))
+	p := newPositions(agreedtime.New(time.Now))
 	p.moved("li", &api.Position{Person: "li", Point: alerts.Point{Lon: 116.5, Lat: 39.3}, At: time.UnixMilli(1700000000000)})
 	p.moved("zhao", nil)
 	f.Add(p.batch(alerts.FormatFixes)[0])
@@ -27,15 +27,15 @@ func FuzzCast(f *testing.F) {
 	f.Add(b)
 	on := api.Participant{Person: "li", OnDuty: true, Alarms: []alerts.IncidentID{k.incident}}
 	f.Add(encodeAsk(api.ColleagueOffer{Viewers: []api.Participant{on}}))
-	f.Add(encodeAnswer(agreed.New(time.Now), []api.Colleague{{Participant: on, Position: p.known["li"]}}, nil)[0])
+	f.Add(encodeAnswer(agreedtime.New(time.Now), []api.Colleague{{Participant: on, Position: p.known["li"]}}, nil)[0])
 	f.Fuzz(func(t *testing.T, b []byte) {
-		c := newColleagues(agreed.New(time.Now))
+		c := newColleagues(agreedtime.New(time.Now))
 		for _, err := range []error{c.receiveAsk("xinzhuang", b), c.receiveAnswer("xinzhuang", b)} {
 			if err != nil && !errors.Is(err, wire.ErrMalformed) {
 				t.Errorf("unnamed error: %v", err)
 			}
 		}
-		p := newPositions(agreed.New(time.Now))
+		p := newPositions(agreedtime.New(time.Now))
 		if err := p.merge(b); err == nil {
 			for who, at := range p.known {
 				if at.Point.Check() != nil || at.Person != who {

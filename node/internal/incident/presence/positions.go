@@ -11,7 +11,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 )
 
 const (
@@ -26,7 +26,7 @@ const (
 
 // positions holds the positions of people on duty: soft state in memory, latest wins, never recorded.
 type positions struct {
-	clock *agreed.Clock
+	clock *agreedtime.Clock
 
 	mu      sync.Mutex
 	known   map[alerts.PersonID]api.Position
@@ -48,7 +48,7 @@ type positionForm struct {
 	Still    int64  `cbor:"8,keyasint,omitempty"` // milliseconds
 }
 
-func newPositions(clock *agreed.Clock) *positions {
+func newPositions(clock *agreedtime.Clock) *positions {
 	return &positions{clock: clock, known: map[alerts.PersonID]api.Position{}, changed: map[alerts.PersonID]bool{}, gone: map[alerts.PersonID]time.Time{}}
 }
 

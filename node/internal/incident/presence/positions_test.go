@@ -7,12 +7,12 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 )
 
 // An officer left a tablet at the post. Its repeated position must not move him back there.
 func TestWhereSomebodyIsSaysTheLatestDevice(t *testing.T) {
-	p, now := newPositions(agreed.New(time.Now)), time.Now()
+	p, now := newPositions(agreedtime.New(time.Now)), time.Now()
 	road, post := alerts.Point{Lon: 116.52, Lat: 39.31}, alerts.Point{Lon: 116.5, Lat: 39.32}
 	p.moved("officer", &api.Position{Person: "officer", Point: road, At: now})
 	p.moved("officer", &api.Position{Person: "officer", Point: post, At: now.Add(-time.Minute), Step: alerts.KindOnScene})
@@ -30,7 +30,7 @@ func TestWhereSomebodyIsSaysTheLatestDevice(t *testing.T) {
 }
 
 func TestAccuracyTravelsOnlyToStationsThatTakeIt(t *testing.T) {
-	here, there := newPositions(agreed.New(time.Now)), newPositions(agreed.New(time.Now))
+	here, there := newPositions(agreedtime.New(time.Now)), newPositions(agreedtime.New(time.Now))
 	at := api.Position{Person: "officer", Point: alerts.Point{Lon: 116.5, Lat: 39.32}, At: time.Now().Truncate(time.Second).UTC(), Accuracy: 800, ByHand: true, Still: time.Minute}
 	here.moved(at.Person, &at)
 	if err := there.merge(here.batch(alerts.FormatFixes)[0]); err != nil {

@@ -16,7 +16,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/internal/incident/view"
 )
@@ -60,7 +60,7 @@ type Config struct {
 type Tracker struct {
 	self     trust.Who
 	peer     Peer
-	clock    *agreed.Clock // the tables hold times of this machine; other stations and screens get the agreed time
+	clock    *agreedtime.Clock // the tables hold times of this machine; other stations and screens get the agreed time
 	county   *county.County
 	people   *people.Registry
 	view     *view.View
@@ -80,7 +80,7 @@ type Tracker struct {
 
 // New returns a tracker that takes what other stations send.
 func New(cfg Config) *Tracker {
-	self, clock := cfg.Self.Station, agreed.New(cfg.Peer.Now)
+	self, clock := cfg.Self.Station, agreedtime.New(cfg.Peer.Now)
 	t := &Tracker{
 		self: cfg.Self, peer: cfg.Peer, clock: clock, county: cfg.County, people: cfg.People, view: cfg.View, monitor: cfg.Monitor,
 		receipts: newReceipts(self), deliveries: newDeliveryTracker(self), positions: newPositions(clock), connected: newPresenceTable(self),

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/notify/share"
+	"hivemesh/node/internal/notify/quota"
 )
 
 // alikeWithin is how far apart two alarms may be raised and still be one piece of news. A later one says that nobody has come.
@@ -20,7 +20,7 @@ func (b *Bell) Alike(x, y *alerts.Incident) bool {
 	if x.Raised.Category != y.Raised.Category || x.Grade != y.Grade || x.Raised.Drill != y.Raised.Drill {
 		return false
 	}
-	if from := share.Origin(x); !from.Limited() || from != share.Origin(y) {
+	if from := quota.Origin(x); !from.Limited() || from != quota.Origin(y) {
 		return false
 	}
 	rules := b.County.Rules()

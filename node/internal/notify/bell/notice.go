@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/incident/upkeep"
+	"hivemesh/node/internal/incident/outage"
 	"hivemesh/node/internal/notify/asked"
 )
 
@@ -40,7 +40,7 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 		n.Mark = taskMark
 	}
 	if i.IsTrouble() {
-		card := upkeep.CardOf(i)
+		card := outage.CardOf(i)
 		n.What, n.Advice = card.What+"（"+b.County.Entry(i.Home()).Name+"）", card.Do+"。"
 		return n
 	}

@@ -6,7 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 )
 
 // Viewers of one disclosure class share an incident frame, but not what each may do. That part is at the end of the
@@ -53,7 +53,7 @@ func WaveReceipts(i *alerts.Incident, wave int, n api.Counts) api.WaveReceipts {
 }
 
 // StationView is what everybody is shown of a station.
-func StationView(i api.StationInfo, clock *agreed.Clock) api.StationView {
+func StationView(i api.StationInfo, clock *agreedtime.Clock) api.StationView {
 	return api.StationView{
 		ID: i.ID, Name: i.Name, Kind: i.Kind, Cell: i.Cell, Township: i.Township, Place: i.Place,
 		URL: i.URL, Alive: i.Alive, Self: i.Self, SeenAt: alerts.Stamp(clock.At(i.SeenAt)), Format: i.Format, Modem: i.Modem,

@@ -9,7 +9,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/agreed"
+	"hivemesh/node/internal/host/agreedtime"
 	"hivemesh/node/web/internal/disclose"
 	"hivemesh/node/web/internal/session"
 )
@@ -45,7 +45,7 @@ type Hub struct {
 	views       *disclose.Views
 	now         func() time.Time
 	knownTime   func() (time.Time, bool)
-	clock       *agreed.Clock // converts the times of positions and stations, which are this machine's
+	clock       *agreedtime.Clock // converts the times of positions and stations, which are this machine's
 	badInput    func(code string)
 	sessions    *session.Store
 	rateLimits  *session.Limits // requests and frames used by each session
@@ -124,7 +124,7 @@ func New(cfg Config) *Hub {
 func newStillHub(cfg Config) *Hub {
 	h := &Hub{
 		incidents: cfg.Incidents, county: cfg.County, presence: cfg.Presence, colleagues: cfg.Colleagues, views: cfg.Views,
-		sessions: cfg.Sessions, rateLimits: cfg.Limits, devicesOf: cfg.DevicesOf, now: cfg.Now, knownTime: cfg.KnownTime, clock: agreed.New(cfg.Now), badInput: cfg.BadInput,
+		sessions: cfg.Sessions, rateLimits: cfg.Limits, devicesOf: cfg.DevicesOf, now: cfg.Now, knownTime: cfg.KnownTime, clock: agreedtime.New(cfg.Now), badInput: cfg.BadInput,
 		inbox: newInbox(), done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
 		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}}, places: placeIndex{}, withheld: newWithheld(),
 		awaitingHello: map[*socket]struct{}{}, devices: map[deviceKey]*device{}, people: map[alerts.PersonID][]*socket{},

@@ -3,7 +3,7 @@ import { areaOf, decode, encode, groundAt, united, without } from './ground';
 
 const [a, b, c] = [{ lon: 116.5021, lat: 39.3201 }, { lon: 116.5001, lat: 39.3201 }, { lon: 116.5019, lat: 39.3204 }];
 
-// node/internal/incident/covered/ground_test.go has the same vector.
+// node/internal/incident/searchgrid/ground_test.go has the same vector.
 it('has the form that stations read, in whatever order it was walked', () => {
   const form = 'moPxrSsBgAAAAAAAAAEBAAAAAAAAAA==';
   expect([encode(groundAt([a, b, c])), encode(groundAt([c, b, a]))]).toEqual([form, form]);

@@ -1,6 +1,6 @@
 import type { Point } from '../api/api';
 
-// Ground is a set of squares of a fixed grid, the same as in node/internal/incident/covered. A square is 1/4000 of a degree each
+// Ground is a set of squares of a fixed grid, the same as in node/internal/incident/searchgrid. A square is 1/4000 of a degree each
 // way, and 8 by 8 squares are a block. Columns and rows count from 180° west and 90° south.
 const perDegree = 4000;
 const blocksPerRow = (360 * perDegree) / 8;
