@@ -8,7 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/fleet/pairing"
 )
 
 const tenYears = 3650 * 24 * time.Hour
@@ -81,7 +81,7 @@ func TestTheCountyKeepsCountingWhileItsOnlyPostIsWrong(t *testing.T) {
 		m.plan(nanshi)
 		box := m.plugIn("box", m.preparation(m.configs[post].Mesh))
 		defer box.unplug()
-		code := box.shows(unpaired.Waiting)
+		code := box.shows(pairing.Waiting)
 
 		m.net.SetClockError(post, off)
 		m.showsTroubles(post, time.Minute, post+" clock_disputed")
@@ -113,7 +113,7 @@ func TestTheCountyKeepsCountingWhileItsOnlyPostIsWrong(t *testing.T) {
 		}
 		m.agreesOnTheTime(5 * time.Second)
 		m.showsTroubles(post, time.Minute, post+" clock_wrong")
-		m.pair(post, "admin-yu", box.shows(unpaired.Waiting), "nanshi", "")
+		m.pair(post, "admin-yu", box.shows(pairing.Waiting), "nanshi", "")
 		m.showsTroubles(post, time.Minute, post+" clock_wrong", "nanshi never_came")
 		box.becomes("nanshi")
 		m.agreesOnTheTime(30 * time.Second)

@@ -23,7 +23,6 @@ import (
 	"hivemesh/node/internal/incident/attachments"
 	"hivemesh/node/internal/incident/durability"
 	"hivemesh/node/internal/incident/intake"
-	"hivemesh/node/internal/incident/ledger"
 	"hivemesh/node/internal/incident/outage"
 	"hivemesh/node/internal/incident/presence"
 	"hivemesh/node/internal/incident/readlog"
@@ -303,7 +302,7 @@ func (n *Node) newWeb() {
 	cfg.Numbered = n.archive.Numbered
 	if n.archive.Indexed() {
 		cfg.History = n.archive
-		cfg.Ledgers = ledger.Reader{County: n.county, View: n.view, Archive: n.archive}.Month
+		cfg.Ledgers = archive.LedgerReader{County: n.county, View: n.view, Archive: n.archive}.Month
 	}
 	if n.accessLog != nil {
 		cfg.AccessLog = staffLog{n.accessLog, n.people}

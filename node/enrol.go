@@ -19,7 +19,6 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/internal/fleet/pairing"
-	"hivemesh/node/internal/fleet/unpaired"
 	"hivemesh/node/internal/host/config"
 )
 
@@ -158,10 +157,10 @@ func (w joinReply) writeStation(cfg Config) error {
 }
 
 // BoxStatus is what a box shows while it waits to be paired.
-type BoxStatus = unpaired.Status
+type BoxStatus = pairing.BoxStatus
 
 // BoxConnecting is the state of the first BoxStatus.
-const BoxConnecting = unpaired.Connecting
+const BoxConnecting = pairing.Connecting
 
 // AwaitPairing shows a pairing code at cfg.Kiosk, and returns once there is a station in cfg.Dir: an admin has typed the code, or
 // somebody has joined with a token meanwhile. report is called with each new status. What devices.yaml in cfg.Dir sets replaces the
@@ -179,7 +178,7 @@ func AwaitPairing(ctx context.Context, env Environment, county trust.Preparation
 	if err != nil {
 		return alerts.Mistakef("不能在站点屏的地址上显示配对码：%v", "show the pairing code at the kiosk's address: %v", err)
 	}
-	return unpaired.Wait(ctx, unpaired.Config{
+	return pairing.Wait(ctx, pairing.BoxConfig{
 		County: county, Network: env.Network, Identity: filepath.Join(cfg.Dir, config.IdentityDir), Page: page, Report: report,
 		Install: func(blob []byte) error {
 			w, err := readJoinReply(blob, county.Addresses, &cfg)

@@ -24,7 +24,6 @@ import (
 	"hivemesh/node/internal/fleet/health"
 	"hivemesh/node/internal/fleet/maintenance"
 	"hivemesh/node/internal/fleet/pairing"
-	"hivemesh/node/internal/fleet/retired"
 	"hivemesh/node/internal/fleet/retirement"
 	"hivemesh/node/internal/fleet/rollout"
 	"hivemesh/node/internal/host/accesslog"
@@ -99,7 +98,7 @@ type Node struct {
 	broker      *mqtt.Client // nil: no broker is set
 	health      *health.Watcher
 	backups     *backup.Nightly
-	retired     *retired.Box
+	retired     *retirement.Box
 	maintained  *maintenance.Box
 	maintenance *maintenance.Office
 	accessLog   *accesslog.Log // nil at a village

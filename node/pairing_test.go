@@ -13,7 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/fleet/pairing"
 	"hivemesh/node/internal/host/config"
 )
 
@@ -52,7 +52,7 @@ func (b *newBox) switchOn(county trust.Preparation) {
 }
 
 // shows waits for a state, and returns the code.
-func (b *newBox) shows(state unpaired.State) string {
+func (b *newBox) shows(state pairing.BoxState) string {
 	b.m.t.Helper()
 	b.m.eventually(3*time.Minute, b.name+" shows "+string(state), func() bool { return b.status.Load().State == state })
 	return b.status.Load().Code
@@ -126,7 +126,7 @@ func TestABoxBehindARouterIsPairedByItsCode(t *testing.T) {
 		m.net.SetClockError("box", -20*365*24*time.Hour)
 		box, twin := m.plugIn("box", county), m.plugIn("twin", county)
 		defer twin.unplug()
-		code, other := box.shows(unpaired.Waiting), twin.shows(unpaired.Waiting)
+		code, other := box.shows(pairing.Waiting), twin.shows(pairing.Waiting)
 		box.hasNothingOnDisk()
 
 		m.pair(caojiawu, "disp-li", code, "nanshi", "forbidden")
@@ -158,7 +158,7 @@ func TestABoxBehindARouterIsPairedByItsCode(t *testing.T) {
 		if _, err := ReplaceOn(t.Context(), m.net.Host(post), m.saved(post), "nanshi"); err != nil {
 			t.Fatal(err)
 		}
-		twin.becomes(m.pair(caojiawu, "admin-yu", twin.shows(unpaired.Waiting), "nanshi", ""))
+		twin.becomes(m.pair(caojiawu, "admin-yu", twin.shows(pairing.Waiting), "nanshi", ""))
 		if self := m.nodes["nanshi-2"].Self(); self.Name != "南石村" || len(m.nodes[post].county.Planned()) != 2 {
 			t.Errorf("the successor is %+v; planned are %v", self, m.nodes[post].county.Planned())
 		}
@@ -187,7 +187,7 @@ func TestFourHundredBoxesSwitchedOnAtOnceEachShowACode(t *testing.T) {
 		}
 		begin := time.Now()
 		for _, b := range all {
-			codes[b.shows(unpaired.Waiting)] = true
+			codes[b.shows(pairing.Waiting)] = true
 		}
 		if took := time.Since(begin); len(codes) != len(all) || took > 15*time.Second {
 			m.t.Errorf("%d codes after %v", len(codes), took)
@@ -203,21 +203,21 @@ func TestAWaitingBoxSaysWhatIsWrong(t *testing.T) {
 		foreign := county
 		foreign.Fingerprint = strings.Repeat("ab", 32)
 		box, stray := m.plugIn("box", county), m.plugIn("stray", foreign)
-		stray.shows(unpaired.OtherCounty)
+		stray.shows(pairing.OtherCounty)
 		stray.unplug()
 
-		first := box.shows(unpaired.Waiting)
+		first := box.shows(pairing.Waiting)
 		m.net.Isolate("box")
-		if code := box.shows(unpaired.NoAnswer); code != "" {
+		if code := box.shows(pairing.NoAnswer); code != "" {
 			t.Errorf("it still shows %s", code)
 		}
 		m.net.Heal("box")
-		box.shows(unpaired.Waiting)
+		box.shows(pairing.Waiting)
 		m.stop(post)
-		box.shows(unpaired.NoAuthority)
+		box.shows(pairing.NoAuthority)
 		m.pair(caojiawu, "admin-yu", first, "nanshi", "no_authority")
 		m.start(post)
-		code := box.shows(unpaired.Waiting)
+		code := box.shows(pairing.Waiting)
 		m.pair(post, "admin-yu", first, "nanshi", "unknown_code")
 
 		// The disk fails after the certificate is issued, and then the power.
@@ -226,7 +226,7 @@ func TestAWaitingBoxSaysWhatIsWrong(t *testing.T) {
 			t.Fatal(err)
 		}
 		m.pair(post, "admin-yu", code, "nanshi", "")
-		box.shows(unpaired.NotSaved)
+		box.shows(pairing.NotSaved)
 		box.unplug()
 		if err := os.RemoveAll(obstacle); err != nil {
 			t.Fatal(err)

@@ -8,9 +8,8 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/fleet/retired"
+	"hivemesh/node/internal/fleet/retirement"
 	"hivemesh/node/internal/fleet/rollout"
-	"hivemesh/node/internal/fleet/wipe"
 	"hivemesh/node/internal/host/config"
 )
 
@@ -19,14 +18,14 @@ const FormerCountyFile = config.FormerCountyFile
 
 // newRetired makes the room that follows this box's retirement, and at a post or centre answers retired boxes.
 func (n *Node) newRetired(machine rollout.Box) {
-	cfg := retired.Config{
+	cfg := retirement.HandOverConfig{
 		Self: n.identity.Station, Mesh: n.peer, Records: n.peer, Keyring: n.keyring, View: n.view, Attachments: n.attachments, Log: n.log.Named("retired"),
 	}
 	if n.identity.Kind.Trusted() {
-		n.peer.HandleRetired(retired.Post(cfg).Serve)
+		n.peer.HandleRetired(retirement.Post(cfg).Serve)
 	}
-	n.retired = &retired.Box{
-		Config: cfg, Screen: retired.NewScreen(n.county.Title(), n.cfg.Kiosk), Shut: n.door.SetLeaving,
+	n.retired = &retirement.Box{
+		HandOverConfig: cfg, Screen: retirement.NewScreen(n.county.Title(), n.cfg.Kiosk), Shut: n.door.SetLeaving,
 		Commit: func(notice trust.Revocation) error { return n.beginWipe(machine, notice) },
 	}
 	n.monitor.Trouble(n.retired.Screen.Troubles)
@@ -43,14 +42,14 @@ func (n *Node) beginWipe(machine rollout.Box, notice trust.Revocation) error {
 	cfg.Dir = n.cfg.Dir
 	county, _ := trust.NewPreparation(n.identity.Root, n.peer.PostAddrs()) // a bad address must not stop the wipe; pairing reports it
 	county.Title = n.county.Title()
-	return wipe.Begin(cfg, county, notice)
+	return retirement.BeginWipe(cfg, county, notice)
 }
 
 // AwaitRetirement returns nil once the county's authority has expelled this box, or has replaced it and a post has confirmed all that
 // it holds. The caller then closes it and calls FinishWipe. Otherwise it returns the error of ctx, which must end before Close. Posts,
 // centres, the station with the authority and those of a demo are never retired.
 func (n *Node) AwaitRetirement(ctx context.Context) error {
-	if n.cfg.Demo || !wipe.Allowed(n.cfg.Dir, n.identity.Who) {
+	if n.cfg.Demo || !retirement.MayWipe(n.cfg.Dir, n.identity.Who) {
 		<-ctx.Done()
 		return ctx.Err()
 	}
@@ -60,12 +59,12 @@ func (n *Node) AwaitRetirement(ctx context.Context) error {
 // FinishWipe deletes the station in dir if AwaitRetirement has retired it, also after a power cut, and otherwise does nothing. It
 // first calls lock, which must keep other processes out of dir.
 func FinishWipe(dir string, lock func() (unlock func() error, err error)) error {
-	if !wipe.Begun(dir) {
+	if !retirement.WipeBegun(dir) {
 		return nil
 	}
 	unlock, err := lock()
 	if err != nil {
 		return err
 	}
-	return errors.Join(wipe.Finish(dir), unlock())
+	return errors.Join(retirement.FinishWipe(dir), unlock())
 }

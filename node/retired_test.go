@@ -16,7 +16,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/fleet/pairing"
 	"hivemesh/node/internal/host/config"
 )
 
@@ -39,7 +39,7 @@ func (m *mesh) watchBox(name string) watchedBox {
 }
 
 // stays checks that the box shows a state after some minutes, and is not to be wiped.
-func (b watchedBox) stays(want unpaired.State) {
+func (b watchedBox) stays(want pairing.BoxState) {
 	b.m.t.Helper()
 	time.Sleep(3 * time.Minute)
 	var shown BoxStatus
@@ -60,7 +60,7 @@ func (b watchedBox) wipes(within time.Duration) {
 		t.Fatal(err)
 	}
 	if left, _ := os.ReadDir(dir); len(left) != 2 || left[0].Name() != config.DevicesFile || left[1].Name() != FormerCountyFile {
-		t.Errorf("the wipe has left %v; package wipe must list every file of a station", left)
+		t.Errorf("the wipe has left %v; stationFiles in package retirement must list every file of a station", left)
 	}
 }
 
@@ -109,7 +109,7 @@ func TestAReplacedBoxWipesItselfOnlyWhenAPostHasEverything(t *testing.T) {
 			m.nodes[s].peer.HandleRetired(func(_ alerts.StationID, c net.Conn) { c.Close() })
 		}
 		m.net.Heal(xinzhuang)
-		box.stays(unpaired.ReplacedNoAnswer)
+		box.stays(pairing.ReplacedNoAnswer)
 		if status := m.nodes[xinzhuang].Mesh(); !slices.Contains(m.troubleCodes(xinzhuang), "retired") || strings.Contains(strings.Join(status.Warnings, ""), "uplink") {
 			m.t.Errorf("hive status says %v, %v", status.Troubles, status.Warnings)
 		}
@@ -122,7 +122,7 @@ func TestAReplacedBoxWipesItselfOnlyWhenAPostHasEverything(t *testing.T) {
 		}
 		m.start(xinzhuang)
 		box = m.watchBox(xinzhuang)
-		box.stays(unpaired.ReplacedNotTaken)
+		box.stays(pairing.ReplacedNotTaken)
 		unsent := m.reportWithPhoto(xinzhuang, "panic", "xinzhuang", 60)
 		if _, known := m.nodes[xinzhuang].Incident(incidentID(elsewhere)); known {
 			m.t.Error("the replaced box has read a later alarm")
@@ -164,7 +164,7 @@ func TestAnExpelledBoxWipesItselfAsSoonAsItReachesAPost(t *testing.T) {
 		}
 		again := m.plugIn("again", county)
 		defer again.unplug()
-		again.shows(unpaired.Waiting)
+		again.shows(pairing.Waiting)
 	})
 }
 

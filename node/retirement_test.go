@@ -13,7 +13,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
-	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/fleet/pairing"
 	"hivemesh/node/internal/host/config"
 )
 
@@ -67,7 +67,7 @@ func TestAnAdminResetsABoxAndLaterExpelsIt(t *testing.T) {
 		}
 		m.stop(xinzhuang)
 		next := m.plugIn("next", m.preparation())
-		next.becomes(m.pair(caojiawu, "admin-yu", next.shows(unpaired.Waiting), xinzhuang, ""))
+		next.becomes(m.pair(caojiawu, "admin-yu", next.shows(pairing.Waiting), xinzhuang, ""))
 		page.retires("replace", xinzhuang, name, "") // from a dialog that was left open
 		page.reads("/v1/stations/xinzhuang-2/retirement", `"former":[{"station":"xinzhuang"`)
 		page.retires("expel", xinzhuang, name, "")

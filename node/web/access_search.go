@@ -14,7 +14,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/county/audience"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/web/internal/disclose"
 )
@@ -219,7 +219,7 @@ func (s *accessServer) answer(from alerts.StationID, request []byte) ([]byte, bo
 // signed in; without any, to that of this station.
 func (s *accessServer) searchHere(ctx context.Context, q accessQuestion) *accessline.Found {
 	p, _ := s.county.Person(q.Asker)
-	who := audience.Person(p).Subject
+	who := rights.ListenerOf(p).Subject
 	if s.log == nil || !oversees(who) {
 		return nil
 	}

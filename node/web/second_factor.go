@@ -10,7 +10,7 @@ import (
 	"hivemesh/node/web/internal/session"
 )
 
-// secondFactors checks the codes of people who have given the right password; see package signin. Its errors are problems.
+// secondFactors checks the codes of people who have given the right password; see package secondfactor. Its errors are problems.
 type secondFactors interface {
 	Of(alerts.Secret) string
 	SignIn(ctx context.Context, s alerts.Secret, code, offered string) error

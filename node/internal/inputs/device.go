@@ -10,7 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/incident/news"
+	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/internal/inputs/signal"
 )
 
@@ -28,7 +28,7 @@ type device struct {
 	active  time.Time                    // when it last gave a signal that belonged to last
 	stuck   time.Time                    // since when it has signalled without an open incident
 	told    map[api.InputFault]time.Time // when each last raised a small matter
-	news    news.Filter
+	news    intake.RepeatFilter
 	alarms  *rate.Limiter
 	matters *rate.Limiter
 

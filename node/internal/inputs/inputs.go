@@ -38,7 +38,7 @@ type Peer interface {
 	Cast(priority alerts.Priority, topic string, body []byte, to ...alerts.StationID)
 }
 
-// Config is what a Keeper is made of.
+// Config is what a Receiver is made of.
 type Config struct {
 	Self    trust.Who
 	Dir     string // the station's directory

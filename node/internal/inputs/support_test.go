@@ -59,7 +59,7 @@ func atSite(t *testing.T, self alerts.StationID, category string, f func(s *site
 
 func (s *site) start() {
 	r := s.rooms
-	s.Keeper = New(Config{
+	s.Receiver = New(Config{
 		Self: s.Identity.Who, Dir: s.Dir, Peer: s, Keyring: s.Keyring, County: r.County, People: r.People, View: r.View, Archive: r.Archive,
 		Door: r.Door, Intake: r.Door.NewIntake(s.Now), Monitor: s.Monitor, LAN: func() string { return "" }, Broker: func() (bool, bool) { return true, !s.brokerDown.Load() },
 	})

@@ -7,7 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/county/audience"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/internal/notify/bell"
 )
 
@@ -62,7 +62,7 @@ func (n *Notifier) tellLocked(w *way, a *alarm, to alerts.PersonID, wave int, af
 // the incident is.
 func (n *Notifier) waveHere(i *alerts.Incident, township bool) int {
 	self := n.bell.County.Self()
-	kiosk := audience.Kiosk(self)
+	kiosk := rights.KioskListener(self)
 	if township && n.bell.Self.Kind.Trusted() && self.Township != "" {
 		if slices.ContainsFunc(n.bell.County.Listed(), func(s alerts.ListedStation) bool {
 			return s.Township == self.Township && n.bell.County.StandsInVillage(s.ID, i.Raised.Place)

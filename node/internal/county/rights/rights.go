@@ -1,5 +1,6 @@
-// Package rights says whom somebody may let in, and whether an invitation or a push address still has its source. It stores
-// nothing, so that the same question can be asked of the county as it is and as a change would leave it.
+// Package rights says whom somebody may let in, and whether an invitation or a push address still has its source. It also turns
+// people and kiosks into the listeners that the rules take; package alerts decides who hears and sees what. It stores nothing,
+// so that the same question can be asked of the county as it is and as a change would leave it.
 //
 // The rule not to break: every door that lets somebody in asks here, when a secret is made and again when it is used.
 package rights
@@ -10,7 +11,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/access"
-	"hivemesh/node/internal/county/audience"
 )
 
 // County is what rights depend on.
@@ -65,7 +65,7 @@ func (c County) Stands(by access.Maker, made time.Time, p alerts.Person) bool {
 			maker.Roles = slices.DeleteFunc(slices.Clone(maker.Roles), func(r alerts.Role) bool { return slices.Contains(e.Roles, r) })
 		}
 	}
-	return c.MayInvite(audience.Person(maker).Subject, p)
+	return c.MayInvite(ListenerOf(maker).Subject, p)
 }
 
 // DeviceStands reports whether the maker and his device have had access ever since a secret was made.

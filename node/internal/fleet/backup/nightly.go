@@ -39,7 +39,7 @@ type Peer interface {
 	Rejoining() error
 }
 
-// Config is what a Keeper needs.
+// Config is what a Nightly needs.
 type Config struct {
 	Station      config.Station
 	Self         trust.Who

@@ -1,5 +1,5 @@
-// Package pairing is the county's side of pairing a box by a code. Posts and centres take the requests of boxes and of admins, and
-// pass them to the station with the authority, which keeps the waiting boxes in memory. Package unpaired is the box's side.
+// Package pairing makes a box a station by a code. Office is the county's side: posts and centres take the requests of boxes and of
+// admins, and pass them to the station with the authority, which keeps the waiting boxes in memory. Wait is the box's side.
 //
 // The authority draws each code at random for one key, never gives two boxes the same, and signs both together; a box shows only a
 // code that is signed for its own key. So nobody can compute a key for somebody else's code, and nine digits are enough.

@@ -24,8 +24,8 @@ const (
 	day              = 24 * time.Hour
 )
 
-// box is what the authority's station knows of one.
-type box struct {
+// knownBox is what the authority's station knows of one.
+type knownBox struct {
 	id      alerts.StationID
 	name    string
 	member  gossip.Member      // zero: it never came, or is retired
@@ -58,20 +58,20 @@ func (d *Office) decide(via alerts.StationID, r request) (api.Retirement, *api.P
 }
 
 // find returns a box by its id. The certificate says whether it is a post: an admin can change the list.
-func (d *Office) find(id alerts.StationID) (box, *api.Problem) {
+func (d *Office) find(id alerts.StationID) (knownBox, *api.Problem) {
 	who, known := d.cfg.Keyring.Who(id)
 	if !known {
-		return box{}, noBox()
+		return knownBox{}, noBox()
 	}
 	notice, _ := d.cfg.Keyring.Revocation(id)
-	b := box{id: id, name: cmp.Or(d.cfg.County.Entry(id).Name, who.Name), member: d.member(id), retired: notice.Reason}
+	b := knownBox{id: id, name: cmp.Or(d.cfg.County.Entry(id).Name, who.Name), member: d.member(id), retired: notice.Reason}
 	for _, s := range d.cfg.Health().Stations {
 		if s.ID == id {
 			b.name, b.report = s.Name, s.Report
 		}
 	}
 	if who.Kind.Trusted() || id == d.cfg.Self {
-		return box{}, notABox(b.name)
+		return knownBox{}, notABox(b.name)
 	}
 	return b, nil
 }
@@ -122,7 +122,7 @@ func plain(name string) string { return strings.Join(strings.Fields(width.Fold.S
 
 // checkCount counts the revocations themselves, so that neither a restart nor a restore begins the day again. They are dated by
 // this machine's clock, which may have been set back since.
-func (d *Office) checkCount(b box) *api.Problem {
+func (d *Office) checkCount(b knownBox) *api.Problem {
 	var ages []time.Duration
 	for _, n := range d.cfg.Keyring.Revocations() {
 		age := time.Since(time.Unix(n.At, 0))
@@ -138,7 +138,7 @@ func (d *Office) checkCount(b box) *api.Problem {
 }
 
 // revoke signs the revocation and puts it in force here, from where it spreads. An expelled box has the gossip key, so that changes.
-func (d *Office) revoke(b box, why trust.Reason, by alerts.PersonID) error {
+func (d *Office) revoke(b knownBox, why trust.Reason, by alerts.PersonID) error {
 	notice, err := d.cfg.Authority.Revoke(b.id, why)
 	if err != nil {
 		return err

@@ -12,7 +12,7 @@ import (
 )
 
 // describe says what each way that is still open would take away.
-func (d *Office) describe(b box) api.Retirement {
+func (d *Office) describe(b knownBox) api.Retirement {
 	out := api.Retirement{Station: b.id, Place: d.cfg.County.Entry(b.id).ID, Name: b.name, Alive: b.member.Alive, Former: d.formerBoxes(b.id)}
 	switch {
 	case b.retired != 0:
@@ -47,7 +47,7 @@ func (d *Office) formerBoxes(id alerts.StationID) (out []api.FormerBox) {
 }
 
 // lostAtPlace is what the village lacks until it has a box again.
-func (d *Office) lostAtPlace(b box) []alerts.Text {
+func (d *Office) lostAtPlace(b knownBox) []alerts.Text {
 	out := []alerts.Text{alerts.Textf("配上新设备之前，%s没有站点屏可用。人员名单和已上报的事都保留。",
 		"%s has no kiosk until a box is paired with it. Its people and the reports that the county has are kept.", b.name)}
 	if d.cfg.County.Entry(b.id).ID == "" {
@@ -68,7 +68,7 @@ func (d *Office) lostAtPlace(b box) []alerts.Text {
 	return out
 }
 
-func lostByReplacing(b box) (out []alerts.Text) {
+func lostByReplacing(b knownBox) (out []alerts.Text) {
 	if !b.member.Alive {
 		out = append(out, alerts.Textf("它失联后收到的报警、文字和照片只存在它里面；它要是再也连不上，这些就丢了。",
 			"Reports, words and photos that it took since it fell silent are only on its disk. They are lost unless it connects again."))
@@ -83,7 +83,7 @@ func lostByReplacing(b box) (out []alerts.Text) {
 		"Phones that enrolled there keep working. Those that enrolled while it was cut off need a new invitation."))
 }
 
-func (d *Office) lostByExpelling(b box) []alerts.Text {
+func (d *Office) lostByExpelling(b knownBox) []alerts.Text {
 	wipe := alerts.Textf("它一联网就会清空自己。在那之前，拿到它的人可能看到里面的姓名、电话和报警。",
 		"It wipes itself as soon as it is online. Until then, whoever has it may read its names, numbers and reports.")
 	if b.older() {
@@ -100,4 +100,4 @@ func (d *Office) lostByExpelling(b box) []alerts.Text {
 	}
 }
 
-func (b box) older() bool { return b.member.Station != "" && b.member.Format < alerts.FormatGrids }
+func (b knownBox) older() bool { return b.member.Station != "" && b.member.Format < alerts.FormatGrids }

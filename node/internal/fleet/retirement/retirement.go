@@ -1,5 +1,6 @@
-// Package retirement lets an admin take a box out of the county: replace or reset it, or expel it. Any post or centre takes the
-// request, and the station with the authority decides and signs the revocation. It stores nothing of its own.
+// Package retirement lets an admin take a box out of the county: replace or reset it, or expel it. Office takes the request
+// at any post or centre, and the station with the authority decides and signs the revocation. Box learns of it at the box, hands
+// what it holds to a Post, and then the box wipes itself. The county's side stores nothing of its own.
 //
 // The rule not to break: a request names one box by its id, and is never passed on to the village's next box.
 package retirement

@@ -15,22 +15,22 @@ const (
 	releaseEvery  = 250 * time.Millisecond
 )
 
-// handover is a cell in which a live box should give up its vote before it is revoked.
-type handover struct {
+// voteRelease is a cell in which a live box should give up its vote before it is revoked.
+type voteRelease struct {
 	cell   alerts.CellID
 	leader alerts.StationID
 	needed bool // for the majority; otherwise it only spares the cell an election
 }
 
 // releaseVotes returns nil once every cell keeps its majority without the box.
-func (d *Office) releaseVotes(b box) *api.Problem {
+func (d *Office) releaseVotes(b knownBox) *api.Problem {
 	for begin := time.Now(); ; time.Sleep(releaseEvery) {
 		open, refused := d.checkVoters(b)
 		if refused != nil || len(open) == 0 {
 			return refused
 		}
 		if time.Since(begin) >= releaseWithin {
-			if slices.ContainsFunc(open, func(h handover) bool { return h.needed }) {
+			if slices.ContainsFunc(open, func(h voteRelease) bool { return h.needed }) {
 				return stillVotes(b.name)
 			}
 			return nil
@@ -44,7 +44,7 @@ func (d *Office) releaseVotes(b box) *api.Problem {
 }
 
 // checkVoters returns what the box has to hand over, or why a cell cannot do without it. It changes nothing.
-func (d *Office) checkVoters(b box) (open []handover, _ *api.Problem) {
+func (d *Office) checkVoters(b knownBox) (open []voteRelease, _ *api.Problem) {
 	if b.retired != 0 {
 		return nil, nil
 	}
@@ -65,7 +65,7 @@ func (d *Office) checkVoters(b box) (open []handover, _ *api.Problem) {
 		switch {
 		case !needed && now.Leader != b.id:
 		case b.member.Alive && othersSuffice:
-			open = append(open, handover{cell, now.Leader, needed})
+			open = append(open, voteRelease{cell, now.Leader, needed})
 		case needed:
 			return nil, d.losesMajority(b, silent)
 		}
@@ -145,7 +145,7 @@ func (d *Office) hasPost(cell alerts.CellID) bool {
 }
 
 // losesMajority chooses the remedy.
-func (d *Office) losesMajority(b box, silent []alerts.StationID) *api.Problem {
+func (d *Office) losesMajority(b knownBox, silent []alerts.StationID) *api.Problem {
 	var names []string
 	for _, s := range silent {
 		names = append(names, cmp.Or(d.cfg.County.Entry(s).Name, d.member(s).Name, string(s)))

@@ -56,7 +56,7 @@ type Mesh interface {
 	Cast(priority alerts.Priority, topic string, body []byte, to ...alerts.StationID)
 }
 
-// Config is what a Keeper is made of.
+// Config is what an Upgrader is made of.
 type Config struct {
 	Self    alerts.StationID
 	Box     Box

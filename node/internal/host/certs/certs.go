@@ -33,7 +33,7 @@ type Peer interface {
 	RequestWebCert(ctx context.Context, from alerts.StationID, ask trust.WebCertRequest) (trust.WebCertResponse, error)
 }
 
-// Config is what a Keeper is made of.
+// Config is what a Store is made of.
 type Config struct {
 	Station   config.Station
 	Self      trust.Who

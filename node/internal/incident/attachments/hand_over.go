@@ -15,7 +15,7 @@ import (
 	"hivemesh/cluster/wire"
 )
 
-// No station fetches from a box that was replaced, so the box brings what it holds to a post; see package retired. The post also
+// No station fetches from a box that was replaced, so the box brings what it holds to a post; see package retirement. The post also
 // takes what no event names yet, since its record may lag and the box is about to wipe itself. Sweeps delete what stays unnamed.
 
 // Held names an attachment of an incident, or one of its photos or voice messages.

@@ -2,7 +2,7 @@ package presence
 
 import (
 	"hivemesh/alerts"
-	"hivemesh/node/internal/county/audience"
+	"hivemesh/node/internal/county/rights"
 )
 
 // testResults returns who received and who confirmed a test, as reported by one station or, if from is empty, by all.
@@ -40,7 +40,7 @@ func (t *Tracker) TestSheet(i *alerts.Incident) []alerts.TestRow {
 	var of []alerts.Listener
 	for _, s := range t.county.Stations() {
 		places[s.ID] = s.Place
-		kiosk := audience.Kiosk(s)
+		kiosk := rights.KioskListener(s)
 		kiosk.Duty = false
 		of = append(of, kiosk)
 	}

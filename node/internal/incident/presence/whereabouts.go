@@ -8,8 +8,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/county/audience"
 	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/county/rights"
 )
 
 // Whereabouts is a snapshot of people's positions and of the live stations.
@@ -68,7 +68,7 @@ func (w *Whereabouts) homeOf(listed alerts.StationID) place {
 
 // listener returns a person at his known position, else at his home.
 func (w *Whereabouts) listener(p *alerts.Person, home place) alerts.Listener {
-	who := audience.Person(*p)
+	who := rights.ListenerOf(*p)
 	who.Home, who.At = home.current, home.at
 	if here, seen := w.seen[p.ID]; seen {
 		who.At = new(here.Point)

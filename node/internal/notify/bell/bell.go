@@ -1,5 +1,5 @@
 // Package bell has what all ways to ring a telephone share: what a message says, when it is over for a person, and how an answer
-// becomes an event. Packages push and notify decide whom to ring, and send.
+// becomes an event; and who is asked about an incident without an alarm. Packages push and notify decide whom to ring, and send.
 //
 // The rule not to break: a message cannot be deleted from a telephone. It has the standard clue card of its category and the
 // name of the village, and nothing that anybody wrote.
@@ -19,8 +19,8 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/county"
-	"hivemesh/node/internal/county/audience"
 	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/internal/incident/submit"
 	"hivemesh/node/internal/incident/view"
 )
@@ -60,7 +60,7 @@ func New(cfg Config) *Bell { return &Bell{Config: cfg} }
 // Listener returns a person as alarms see him, without a position; he has no roles if he has left.
 func (b *Bell) Listener(id alerts.PersonID) alerts.Listener {
 	p, _ := b.People.Person(id)
-	who := audience.Person(p)
+	who := rights.ListenerOf(p)
 	who.Person, who.Station, who.Kind = id, b.Self.Station, b.Self.Kind
 	return who
 }

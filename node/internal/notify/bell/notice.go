@@ -5,7 +5,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/internal/incident/outage"
-	"hivemesh/node/internal/notify/asked"
 )
 
 // The first words of a message tell a real alarm from a drill.
@@ -82,8 +81,8 @@ func (n Notice) For(s alerts.Summons) Notice {
 }
 
 // Asking is the title of a message to somebody who is asked, and not summoned.
-func (n Notice) Asking(why asked.Reason) string {
-	words := [...]string{asked.Turn: "请您来办：", asked.Mediation: "请您调解：", asked.Referral: "转给您单位：", asked.Reopening: "要重办：", asked.Trouble: "站点故障："}
+func (n Notice) Asking(why Reason) string {
+	words := [...]string{Turn: "请您来办：", Mediation: "请您调解：", Referral: "转给您单位：", Reopening: "要重办：", Trouble: "站点故障："}
 	if n.Mark == alarmMark {
 		n.Mark = taskMark
 	}

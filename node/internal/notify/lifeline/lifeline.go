@@ -21,7 +21,6 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/internal/incident/intake"
-	"hivemesh/node/internal/incident/news"
 	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/sheet"
 )
@@ -54,7 +53,7 @@ type Line struct {
 	mu        sync.Mutex
 	earlier   map[caller]call
 	strangers map[string]*rate.Limiter // by way
-	news      news.Filter
+	news      intake.RepeatFilter
 }
 
 // caller keeps a missed call from hiding a call for help: she may have been signed up since.

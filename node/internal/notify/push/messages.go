@@ -9,7 +9,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/notify/asked"
 	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/notifiers/ntfy"
 )
@@ -123,7 +122,7 @@ func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alert
 		m.Priority = ringsOn
 	case i.Grade == alerts.Grade3:
 		m.Priority = popsUp
-	case asked.Small(p.bell.County.Rules(), i):
+	case bell.IsSmall(p.bell.County.Rules(), i):
 		m.ID, m.Click = messageID(s.who.Person, madeIn(i, summons.Event), bell.Key(summons)), p.bell.Link(s.who.Home, i.ID)
 	}
 	return m

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/notify/asked"
 	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/notifiers/ntfy"
 )
@@ -32,7 +31,7 @@ const (
 type requester struct {
 	bell   *bell.Bell
 	server *ntfy.Server
-	table  asked.Table
+	table  bell.Requests
 	phones map[ntfy.Key]*phone
 }
 
@@ -57,11 +56,11 @@ func (r *requester) push(now time.Time) {
 		}
 	}
 	if len(people) == 0 {
-		r.table = asked.Table{}
+		r.table = bell.Requests{}
 		return
 	}
 	resting, off := r.bell.People.Resting(now), r.bell.People.Directory().OffDuty(now)
-	for id, requests := range r.table.Requests(r.bell.County.Rules(), r.bell.View.Open(), people, now) {
+	for id, requests := range r.table.For(r.bell.County.Rules(), r.bell.View.Open(), people, now) {
 		requests = due(requests, now)
 		if len(requests) == 0 || resting(id) != "" || off[id] {
 			continue
@@ -82,19 +81,19 @@ func (r *requester) forget(now time.Time) {
 }
 
 // due returns the requests that are neither too new nor too old, the oldest first, in the same order at every station.
-func due(requests []asked.Request, now time.Time) []asked.Request {
-	requests = slices.DeleteFunc(requests, func(q asked.Request) bool {
+func due(requests []bell.Request, now time.Time) []bell.Request {
+	requests = slices.DeleteFunc(requests, func(q bell.Request) bool {
 		age := now.Sub(q.Since)
 		return age < requestAfter || age > maxRequestAge
 	})
-	slices.SortFunc(requests, func(a, b asked.Request) int {
+	slices.SortFunc(requests, func(a, b bell.Request) int {
 		return cmp.Or(a.Since.Compare(b.Since), cmp.Compare(a.Incident.ID, b.Incident.ID))
 	})
 	return requests
 }
 
 // messages returns those of the latest requests. The others do not follow when the person has dealt with these: he has seen the page.
-func (r *requester) messages(k ntfy.Key, who alerts.Subject, requests []asked.Request, now time.Time) (out []ntfy.Message) {
+func (r *requester) messages(k ntfy.Key, who alerts.Subject, requests []bell.Request, now time.Time) (out []ntfy.Message) {
 	ph := r.phones[k]
 	if ph == nil {
 		ph = &phone{requests: map[string]pushedRequest{}}
@@ -114,7 +113,7 @@ func (r *requester) messages(k ntfy.Key, who alerts.Subject, requests []asked.Re
 				ID: id, Time: now, Title: notice.Asking(q.Reason), Text: requestText(q, len(requests)),
 				Priority: requestPriority(now), Click: r.bell.Link(who.Home, q.Incident.ID), Sequence: had.slot,
 			}
-			if q.Reason == asked.Trouble {
+			if q.Reason == bell.Trouble {
 				m.Text, m.Click = notice.Advice+"点开看是哪些站点、什么原因。", r.bell.StationsLink(who.Home)
 			}
 			out = append(out, m)
@@ -124,8 +123,8 @@ func (r *requester) messages(k ntfy.Key, who alerts.Subject, requests []asked.Re
 }
 
 // idOf returns the id of a request's message. It stays the same when the incident is merged into another.
-func (ph *phone) idOf(who alerts.PersonID, q asked.Request) string {
-	if q.Reason != asked.Turn {
+func (ph *phone) idOf(who alerts.PersonID, q bell.Request) string {
+	if q.Reason != bell.Turn {
 		return messageID(who, "request", q.Key) // it names an event
 	}
 	for _, m := range q.Incident.MergedIncidents {
@@ -136,7 +135,7 @@ func (ph *phone) idOf(who alerts.PersonID, q asked.Request) string {
 	return messageID(who, q.Incident.ID, q.Key)
 }
 
-func requestText(q asked.Request, waiting int) string {
+func requestText(q bell.Request, waiting int) string {
 	text := "点开查看。" + bell.Numbered(q.Incident)
 	if waiting > maxRequests {
 		text += "还有别的事等您办，请看首页。"

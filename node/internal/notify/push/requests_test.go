@@ -15,7 +15,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/harness/roomtest"
-	"hivemesh/node/internal/notify/asked"
+	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/notifiers/ntfy"
 )
 
@@ -284,16 +284,16 @@ func BenchmarkRequests(b *testing.B) {
 		id := alerts.PersonID(fmt.Sprint(n))
 		people[id] = alerts.Subject{Person: id, Roles: []alerts.Role{alerts.GridWorker}, Home: roomtest.OtherBox}
 	}
-	var table asked.Table
+	var table bell.Requests
 	b.Run("after a start", func(b *testing.B) {
 		for b.Loop() {
-			table = asked.Table{}
-			table.Requests(c.Rules, open, people, time.Now())
+			table = bell.Requests{}
+			table.For(c.Rules, open, people, time.Now())
 		}
 	})
 	b.Run("unchanged", func(b *testing.B) {
 		for b.Loop() {
-			table.Requests(c.Rules, open, people, time.Now())
+			table.For(c.Rules, open, people, time.Now())
 		}
 	})
 }

@@ -33,7 +33,7 @@ type Peer interface {
 	Now() time.Time
 }
 
-// Maps puts the previous base map back; see package maps.
+// Maps puts the previous base map back; see package mapstore.
 type Maps interface {
 	RestoreMap(ctx context.Context, by alerts.Subject, clientID string, inForce uint64) (api.Submitted, error)
 }

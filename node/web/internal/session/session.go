@@ -12,7 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/county/audience"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/web/internal/strict"
 )
 
@@ -248,7 +248,7 @@ func (s *Store) Refresh(w *Principal, self api.StationInfo) bool {
 	if !ok || !s.mayContinue(w, p, self) {
 		return false
 	}
-	w.Listener = audience.Person(p)
+	w.Listener = rights.ListenerOf(p)
 	w.name, w.HomeStation, w.Station, w.Kind = p.Name, p.Home, self.ID, self.Kind
 	if w.Method == api.AuthCard || w.Method.AtDesk() && alerts.PublicSide(p.Roles) { // their password came by an invitation too
 		w.LetIn = w.ProvenAt

@@ -1,8 +1,4 @@
-// Package unpaired is a box before it is a station: it asks the county for a code, shows it at the kiosk's address, and fetches its
-// identity once an admin has typed that code. Package pairing is the county's side.
-//
-// The rule not to break: nothing is written to disk before an admin has approved this box, so copies of its disk are harmless.
-package unpaired
+package pairing
 
 import (
 	"cmp"
@@ -19,6 +15,10 @@ import (
 	"hivemesh/cluster/trust"
 )
 
+// An unpaired box asks the county for a code, shows it at the kiosk's address, and fetches its identity once an admin has typed it.
+//
+// The rule not to break: nothing is written to disk before an admin has approved this box, so copies of its disk are harmless.
+
 const (
 	// A box asks every askEvery while somebody probably stands beside it, and after eagerFor every askRarely: its line may be metered.
 	askEvery  = 4 * time.Second
@@ -29,8 +29,8 @@ const (
 	pageTimeout = 10 * time.Second
 )
 
-// Config is what a waiting box needs.
-type Config struct {
+// BoxConfig is what a waiting box needs.
+type BoxConfig struct {
 	County   trust.Preparation
 	Network  trust.Network
 	Identity string       // the directory for its identity
@@ -39,27 +39,27 @@ type Config struct {
 	Install func(welcome []byte) error
 	// Installed reports whether the box has become a station in another way, such as a token.
 	Installed func() bool
-	Report    func(Status) // is called when the status changes
+	Report    func(BoxStatus) // is called when the status changes
 }
 
-type box struct {
-	Config
+type unpairedBox struct {
+	BoxConfig
 	applicant *trust.Applicant
 	addrs     []string // the one that answered last comes first
-	status    atomic.Pointer[Status]
+	status    atomic.Pointer[BoxStatus]
 	confirmed time.Time // when the county last named the code
 }
 
 // Wait returns nil once the box is a station, or the error of ctx.
-func Wait(ctx context.Context, cfg Config) error {
+func Wait(ctx context.Context, cfg BoxConfig) error {
 	defer cfg.Page.Close()
 	applicant, err := trust.NewApplicant(cfg.County, cfg.Identity)
 	if err != nil {
 		return err
 	}
-	b := &box{Config: cfg, applicant: applicant, addrs: slices.Clone(cfg.County.Addresses)}
+	b := &unpairedBox{BoxConfig: cfg, applicant: applicant, addrs: slices.Clone(cfg.County.Addresses)}
 	b.show(Connecting, "", nil)
-	server := &http.Server{Handler: Page(b.status.Load), ReadTimeout: pageTimeout, WriteTimeout: pageTimeout}
+	server := &http.Server{Handler: BoxPage(b.status.Load), ReadTimeout: pageTimeout, WriteTimeout: pageTimeout}
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(cfg.Page) }()
 	defer server.Close()
@@ -83,7 +83,7 @@ func Wait(ctx context.Context, cfg Config) error {
 }
 
 // step asks the county once, and does what the answer requires. It reports whether the next step can follow at once.
-func (b *box) step(ctx context.Context) (again bool) {
+func (b *unpairedBox) step(ctx context.Context) (again bool) {
 	answer, state, err := b.ask(ctx)
 	switch {
 	case ctx.Err() != nil || b.Installed():
@@ -112,7 +112,7 @@ func (b *box) step(ctx context.Context) (again bool) {
 	return err == nil
 }
 
-func (b *box) install(answer trust.BoxAnswer) error {
+func (b *unpairedBox) install(answer trust.BoxAnswer) error {
 	if _, err := b.applicant.Save(answer); err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (b *box) install(answer trust.BoxAnswer) error {
 }
 
 // ask tries the county's addresses until one answers. With an error it returns the state that says most about it.
-func (b *box) ask(ctx context.Context) (_ trust.BoxAnswer, state State, _ error) {
+func (b *unpairedBox) ask(ctx context.Context) (_ trust.BoxAnswer, state BoxState, _ error) {
 	var errs []error
 	for k, addr := range b.addrs {
 		answer, err := b.applicant.Ask(ctx, b.Network, addr)
@@ -159,8 +159,8 @@ func hasNetwork(nw trust.Network) bool {
 	})
 }
 
-func (b *box) show(state State, code string, cause error) {
-	now := NewStatus(cmp.Or(b.County.Title, b.County.County), state, code, cause)
+func (b *unpairedBox) show(state BoxState, code string, cause error) {
+	now := NewBoxStatus(cmp.Or(b.County.Title, b.County.County), state, code, cause)
 	if was := b.status.Swap(&now); was == nil || was.State != now.State || was.Code != now.Code {
 		b.Report(now)
 	}

@@ -1,4 +1,4 @@
-package asked
+package bell
 
 import (
 	"reflect"
@@ -7,15 +7,15 @@ import (
 	"hivemesh/alerts"
 )
 
-// Table remembers who is asked, so that a person and an incident are compared again only when one of them, the turn or the rules
+// Requests remembers who is asked, so that a person and an incident are compared again only when one of them, the turn or the rules
 // have changed. The zero value is ready. It is for one goroutine.
-type Table struct {
+type Requests struct {
 	people    map[alerts.PersonID]alerts.Subject
 	incidents map[*alerts.Incident]*waiting // an incident that has changed is another one
 }
 
-// Requests returns what the open incidents ask of each of the people now. It keeps the map of people.
-func (t *Table) Requests(r *alerts.Rules, open []*alerts.Incident, people map[alerts.PersonID]alerts.Subject, now time.Time) map[alerts.PersonID][]Request {
+// For returns what the open incidents ask of each of the people now. It keeps the map of people.
+func (t *Requests) For(r *alerts.Rules, open []*alerts.Incident, people map[alerts.PersonID]alerts.Subject, now time.Time) map[alerts.PersonID][]Request {
 	changed := map[alerts.PersonID]alerts.Subject{}
 	for id, who := range people {
 		if !reflect.DeepEqual(who, t.people[id]) {

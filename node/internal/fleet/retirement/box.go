@@ -1,4 +1,4 @@
-package retired
+package retirement
 
 import (
 	"context"
@@ -14,7 +14,7 @@ import (
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/fleet/pairing"
 )
 
 const (
@@ -28,19 +28,19 @@ var errNoPost = errors.New("no post or centre answers, or none has a version tha
 
 // Box follows a box from its revocation to where it may be wiped.
 type Box struct {
-	Config
+	HandOverConfig
 	Screen *Screen
 	// Shut stops or resumes the making of events.
 	Shut func(bool)
 	// Commit makes the wipe certain.
 	Commit func(trust.Revocation) error
 
-	settled map[name]bool
+	settled map[itemName]bool
 }
 
 // Await returns nil once Commit has succeeded, or the error of ctx.
 func (b *Box) Await(ctx context.Context) error {
-	b.settled = map[name]bool{}
+	b.settled = map[itemName]bool{}
 	var known trust.Reason
 	pause, due := askFirst, time.Now().Add(askFirst)
 	for tick := time.Tick(lookEvery); ; {
@@ -117,7 +117,7 @@ func (b *Box) step(ctx context.Context, known trust.Reason) (done bool, err erro
 }
 
 func (b *Box) handOver(ctx context.Context, post *link) error {
-	return (&handOver{Config: b.Config, post: post, settled: b.settled, events: map[alerts.Hash]alerts.Event{}}).run(ctx)
+	return (&handOver{HandOverConfig: b.HandOverConfig, post: post, settled: b.settled, events: map[alerts.Hash]alerts.Event{}}).run(ctx)
 }
 
 // withPost tries f with one post or centre after another until it succeeds. It learns this box's revocation on the way.
@@ -149,16 +149,16 @@ func (b *Box) withPost(ctx context.Context, f func(*link) error) error {
 
 // show puts the box's state on its screen, if it is revoked.
 func (b *Box) show(cause error) {
-	state := unpaired.Replaced
+	state := pairing.Replaced
 	switch reason := b.revocation().Reason; {
 	case reason == 0:
 		return
 	case reason == trust.Expelled:
-		state = unpaired.Expelled
+		state = pairing.Expelled
 	case errors.Is(cause, errNoPost):
-		state = unpaired.ReplacedNoAnswer
+		state = pairing.ReplacedNoAnswer
 	case cause != nil:
-		state = unpaired.ReplacedNotTaken
+		state = pairing.ReplacedNotTaken
 	}
 	if b.Screen.show(state, cause) {
 		b.Log.Warn("this box is out of service", zap.String("state", string(state)), zap.Error(cause))

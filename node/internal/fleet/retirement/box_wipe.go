@@ -1,9 +1,4 @@
-// Package wipe deletes a retired box's station from its directory, and leaves what the box needs to be paired again. It deletes only
-// names that a station writes, since the directory may hold other things, and never the installer's spool.
-//
-// The rule not to break: the marker is written first and deleted last, and it counts only if it is the authority's revocation of the
-// identity beside it. So the identity goes after everything else.
-package wipe
+package retirement
 
 import (
 	"errors"
@@ -18,6 +13,12 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/host/config"
 )
+
+// A wipe deletes a retired box's station from its directory, and leaves what the box needs to be paired again. It deletes only
+// names that a station writes, since the directory may hold other things, and never the installer's spool.
+//
+// The rule not to break: the marker is written first and deleted last, and it counts only if it is the authority's revocation of the
+// identity beside it. So the identity goes after everything else.
 
 const markerFile = "wiping.gone"
 
@@ -35,14 +36,14 @@ var (
 	halfWritten = regexp.MustCompile(`^\.new-\d+$`)
 )
 
-// Allowed reports whether the station in dir may ever be wiped.
-func Allowed(dir string, who trust.Who) bool {
+// MayWipe reports whether the station in dir may ever be wiped.
+func MayWipe(dir string, who trust.Who) bool {
 	_, err := os.Lstat(filepath.Join(dir, config.AuthorityDir))
 	return !who.Kind.Trusted() && errors.Is(err, fs.ErrNotExist)
 }
 
-// Begin saves what the box keeps, and then the marker. The station may still run.
-func Begin(cfg config.Station, county trust.Preparation, notice trust.Revocation) error {
+// BeginWipe saves what the box keeps, and then the marker. The station may still run.
+func BeginWipe(cfg config.Station, county trust.Preparation, notice trust.Revocation) error {
 	if err := config.DevicesOf(cfg).Save(cfg.Dir); err != nil {
 		return err
 	}
@@ -52,16 +53,16 @@ func Begin(cfg config.Station, county trust.Preparation, notice trust.Revocation
 	return disk.WriteFile(filepath.Join(cfg.Dir, markerFile), notice.Signed(), 0o600)
 }
 
-// Begun reports whether dir has a marker.
-func Begun(dir string) bool {
+// WipeBegun reports whether dir has a marker.
+func WipeBegun(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, markerFile))
 	return err == nil
 }
 
-// Finish completes a wipe that has begun, however far it got. The station must be stopped.
-func Finish(dir string) error { return finish(dir, os.Remove) }
+// FinishWipe completes a wipe that has begun, however far it got. The station must be stopped.
+func FinishWipe(dir string) error { return finishWipe(dir, os.Remove) }
 
-func finish(dir string, remove func(path string) error) error {
+func finishWipe(dir string, remove func(path string) error) error {
 	stages, err := stagesLeft(dir)
 	if err != nil {
 		return err
@@ -101,7 +102,7 @@ func stagesLeft(dir string) ([][]string, error) {
 		return nil, err
 	}
 	marker, err := os.ReadFile(filepath.Join(dir, markerFile))
-	if err != nil || !Allowed(dir, id.Who) || !revokes(marker, id) {
+	if err != nil || !MayWipe(dir, id.Who) || !revokes(marker, id) {
 		return nil, err
 	}
 	return [][]string{data, {config.IdentityDir}}, nil

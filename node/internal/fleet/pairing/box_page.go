@@ -1,4 +1,4 @@
-package unpaired
+package pairing
 
 import (
 	"crypto/sha256"
@@ -12,11 +12,11 @@ import (
 // The page comes in one answer: a box that wipes itself may close its port between two requests, and a page without its script
 // would stand for ever.
 var (
-	//go:embed page.html
+	//go:embed box_page.html
 	markup string
-	//go:embed page.css
+	//go:embed box_page.css
 	style template.CSS
-	//go:embed page.js
+	//go:embed box_page.js
 	script template.JS
 )
 
@@ -26,8 +26,8 @@ func inline(text string) string {
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
-// Page serves the box's status at every path, since the kiosk's browser may open any.
-func Page(status func() *Status) http.Handler {
+// BoxPage serves the box's status at every path, since the kiosk's browser may open any.
+func BoxPage(status func() *BoxStatus) http.Handler {
 	html := template.Must(template.New("page").Funcs(template.FuncMap{
 		"style": func() template.CSS { return style }, "script": func() template.JS { return script },
 	}).Parse(markup))

@@ -1,10 +1,4 @@
-// Package asked says whom an open incident waits for without summoning him: his turn in the village has come, a mediator is
-// wanted, it was referred to his department, his work was opened again, or he is an admin and stations have trouble.
-// It sends nothing and reads no clock.
-//
-// The rule not to break: nobody is asked here whose page does not say so. Package alerts decides whose village, turn or
-// department it is.
-package asked
+package bell
 
 import (
 	"fmt"
@@ -13,6 +7,12 @@ import (
 
 	"hivemesh/alerts"
 )
+
+// An open incident may wait for somebody without summoning him: his turn in the village has come, a mediator is wanted, it was
+// referred to his department, his work was opened again, or he is an admin and stations have trouble.
+//
+// The rule not to break: nobody is asked here whose page does not say so. Package alerts decides whose village, turn or
+// department it is.
 
 // Reason is why somebody is asked.
 type Reason int
@@ -34,8 +34,8 @@ type Request struct {
 	Since    time.Time
 }
 
-// Small reports whether an incident is the village's everyday work, of which even an assignment is pushed quietly.
-func Small(r *alerts.Rules, i *alerts.Incident) bool {
+// IsSmall reports whether an incident is the village's everyday work, of which even an assignment is pushed quietly.
+func IsSmall(r *alerts.Rules, i *alerts.Incident) bool {
 	return len(i.Waves)+len(i.Support) == 0 && i.Grade == alerts.Grade4 && r.CategoryOf(i).Level == alerts.LevelVillage && !r.Discreet(i)
 }
 

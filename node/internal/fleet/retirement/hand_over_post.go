@@ -1,4 +1,4 @@
-package retired
+package retirement
 
 import (
 	"bufio"
@@ -20,7 +20,7 @@ import (
 const diskTimeout = 10 * time.Second
 
 // Post answers boxes at a post or centre.
-type Post Config
+type Post HandOverConfig
 
 // Serve answers one connection, and closes it.
 func (p Post) Serve(from alerts.StationID, conn net.Conn) {
@@ -33,18 +33,18 @@ func (p Post) Serve(from alerts.StationID, conn net.Conn) {
 		return
 	}
 	for r := bufio.NewReader(conn); ; {
-		var req request
+		var req offer
 		conn.SetDeadline(time.Now().Add(requestTimeout))
 		if wire.ReadFrame(r, &req) != nil || len(req.Items) > maxItems {
 			return
 		}
-		if wire.WriteFrame(conn, answer{p.answer(req, fromPost)}) != nil {
+		if wire.WriteFrame(conn, offerAnswer{p.answer(req, fromPost)}) != nil {
 			return
 		}
 	}
 }
 
-func (p Post) answer(req request, forwarded bool) []receipt {
+func (p Post) answer(req offer, forwarded bool) []receipt {
 	switch {
 	case slices.Contains(p.Records.Cells(), req.Cell):
 		return p.take(req)
@@ -55,7 +55,7 @@ func (p Post) answer(req request, forwarded bool) []receipt {
 }
 
 // forward passes a request to a post or centre that follows its cell. The box cannot reach one that needs a relay.
-func (p Post) forward(req request) []receipt {
+func (p Post) forward(req offer) []receipt {
 	for _, m := range p.Mesh.Members()[1:] {
 		if !m.Alive || !m.Kind.Trusted() || !p.Mesh.Follows(m.Station, req.Cell) {
 			continue
@@ -74,7 +74,7 @@ func (p Post) forward(req request) []receipt {
 }
 
 // take adds all events before it waits for the disk, so that an alarm and its end arrive together.
-func (p Post) take(req request) []receipt {
+func (p Post) take(req offer) []receipt {
 	ctx, cancel := context.WithTimeout(context.Background(), diskTimeout)
 	defer cancel()
 	receipts, writes := make([]receipt, len(req.Items)), map[int]<-chan error{}
@@ -105,7 +105,7 @@ func (p Post) take(req request) []receipt {
 	return receipts
 }
 
-func (p Post) wants(cell alerts.CellID, n name) bool {
+func (p Post) wants(cell alerts.CellID, n itemName) bool {
 	switch n.Kind {
 	case kindEvent:
 		return !p.Records.Keeps(cell, n.Incident, n.Hash)

@@ -1,4 +1,4 @@
-package retired
+package retirement
 
 import (
 	"net"
@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/fleet/unpaired"
+	"hivemesh/node/internal/fleet/pairing"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/host/monitor"
 )
@@ -22,11 +22,11 @@ const (
 )
 
 // Screen tells whoever stands at a box that it is retired. The kiosk's page learns that from the answer to its heartbeat, sends what
-// its browser still holds, and only then opens the page of package unpaired.
+// its browser still holds, and only then opens the pairing page.
 type Screen struct {
 	county string
 	kiosk  string // its address; config.NoKiosk
-	status atomic.Pointer[unpaired.Status]
+	status atomic.Pointer[pairing.BoxStatus]
 
 	mu        sync.Mutex
 	since     time.Time // the first status
@@ -38,10 +38,10 @@ func NewScreen(county, kiosk string) *Screen {
 	return &Screen{county: county, kiosk: kiosk, heartbeat: time.Now()}
 }
 
-func (s *Screen) show(state unpaired.State, cause error) (changed bool) {
+func (s *Screen) show(state pairing.BoxState, cause error) (changed bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	was := s.status.Swap(new(unpaired.NewStatus(s.county, state, "", cause)))
+	was := s.status.Swap(new(pairing.NewBoxStatus(s.county, state, "", cause)))
 	if was == nil {
 		s.since = time.Now()
 	}
@@ -66,7 +66,7 @@ func (s *Screen) noteHeartbeat(r *http.Request, at time.Time) {
 
 // Before returns a handler that leaves everything to station while the box is in service.
 func (s *Screen) Before(station http.Handler) http.Handler {
-	page := unpaired.Page(s.status.Load)
+	page := pairing.BoxPage(s.status.Load)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		isHeartbeat := r.URL.Path == "/v1/kiosk/heartbeat"
 		if isHeartbeat {
@@ -75,7 +75,7 @@ func (s *Screen) Before(station http.Handler) http.Handler {
 		switch status := s.status.Load(); {
 		case status == nil:
 			station.ServeHTTP(w, r)
-		case status.State == unpaired.Expelled, strings.HasPrefix(r.URL.Path, "/pairing"):
+		case status.State == pairing.Expelled, strings.HasPrefix(r.URL.Path, "/pairing"):
 			if r.URL.Query().Has("shown") {
 				s.noteHeartbeat(r, time.Time{})
 			}

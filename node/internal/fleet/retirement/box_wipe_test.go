@@ -1,4 +1,4 @@
-package wipe
+package retirement
 
 import (
 	"io/fs"
@@ -70,14 +70,14 @@ func TestAWipeGoesOnAfterAPowerCutAtAnyStep(t *testing.T) {
 		s := newStation(t, "village")
 		write(t, s.dir, markerFile, s.expulsion)
 		left := steps
-		cut = finish(s.dir, func(path string) error {
+		cut = finishWipe(s.dir, func(path string) error {
 			if left--; left < 0 {
 				return fs.ErrClosed
 			}
 			return os.Remove(path)
 		}) != nil
-		if Begun(s.dir) {
-			if err := Finish(s.dir); err != nil {
+		if WipeBegun(s.dir) {
+			if err := FinishWipe(s.dir); err != nil {
 				t.Fatalf("after %d steps: %v", steps, err)
 			}
 		}
@@ -91,8 +91,8 @@ func TestNoMarkerIsWrittenBeforeWhatTheBoxKeeps(t *testing.T) {
 	for _, name := range []string{config.DevicesFile, config.FormerCountyFile} {
 		dir := t.TempDir()
 		write(t, dir, name+"/obstacle", nil)
-		if err := Begin(config.Station{Dir: dir}, trust.Preparation{}, trust.Revocation{}); err == nil || Begun(dir) {
-			t.Errorf("without %s: %v, begun: %v", name, err, Begun(dir))
+		if err := BeginWipe(config.Station{Dir: dir}, trust.Preparation{}, trust.Revocation{}); err == nil || WipeBegun(dir) {
+			t.Errorf("without %s: %v, begun: %v", name, err, WipeBegun(dir))
 		}
 	}
 }
@@ -113,7 +113,7 @@ func TestOnlyTheAuthoritysRevocationOfThisBoxWipesIt(t *testing.T) {
 		signed := marker(&s)
 		before := files(s.dir)
 		write(t, s.dir, markerFile, signed)
-		err := Finish(s.dir)
+		err := FinishWipe(s.dir)
 		if diff := cmp.Diff(before, files(s.dir)); err != nil || diff != "" {
 			t.Errorf("%s: %v %s", name, err, diff)
 		}

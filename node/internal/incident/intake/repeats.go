@@ -1,8 +1,4 @@
-// Package news tells whether a device or a telephone says something new about the incident that it has raised, or repeats
-// itself. It submits nothing: its users add new words to the incident as a note.
-//
-// The rule not to break: in doubt, words are new. Showing them twice costs a glance, and folding them may cost a life.
-package news
+package intake
 
 import (
 	"crypto/sha256"
@@ -11,6 +7,11 @@ import (
 
 	"hivemesh/alerts"
 )
+
+// A device or a telephone may say something new about the incident that it has raised, or repeat itself. The filter here tells
+// which; its users add new words to the incident as a note.
+//
+// The rule not to break: in doubt, words are new. Showing them twice costs a glance, and folding them may cost a life.
 
 const (
 	// maxRemembered bounds a filter's memory. When it is full it starts anew, and the incidents still have their words.
@@ -25,37 +26,39 @@ var (
 	digits = regexp.MustCompile(`\d+`)
 )
 
-// Filter remembers which words incidents have been given: a village's box does not hold the words of every incident that it
+// RepeatFilter remembers which words incidents have been given: a village's box does not hold the words of every incident that it
 // raised. The zero value is ready for use. It is not safe for concurrent use.
-type Filter struct {
-	events   map[key]alerts.Hash
-	variants map[key]int // by the words without their numbers
+type RepeatFilter struct {
+	events   map[wordsKey]alerts.Hash
+	variants map[wordsKey]int // by the words without their numbers
 }
 
-type key struct {
+type wordsKey struct {
 	incident alerts.IncidentID
 	words    [sha256.Size]byte
 }
 
-func keyOf(in alerts.IncidentID, words string) key { return key{in, sha256.Sum256([]byte(words))} }
+func wordsKeyOf(in alerts.IncidentID, words string) wordsKey {
+	return wordsKey{in, sha256.Sum256([]byte(words))}
+}
 
 func withoutStamps(words string) string { return stamp.ReplaceAllString(words, "") }
 
 func withoutNumbers(words string) string { return digits.ReplaceAllString(words, "\x00") }
 
 // Remember notes that an event of an incident has the words.
-func (f *Filter) Remember(in alerts.IncidentID, event alerts.Hash, words string) {
+func (f *RepeatFilter) Remember(in alerts.IncidentID, event alerts.Hash, words string) {
 	if f.events == nil || len(f.events) >= maxRemembered {
-		f.events, f.variants = map[key]alerts.Hash{}, map[key]int{}
+		f.events, f.variants = map[wordsKey]alerts.Hash{}, map[wordsKey]int{}
 	}
-	f.events[keyOf(in, withoutStamps(words))] = event
-	f.variants[keyOf(in, withoutNumbers(words))]++
+	f.events[wordsKeyOf(in, withoutStamps(words))] = event
+	f.variants[wordsKeyOf(in, withoutNumbers(words))]++
 }
 
 // Find returns the event by which i has the words already. No words are no news: they are found in its first event.
-func (f *Filter) Find(i *alerts.Incident, words string) (event alerts.Hash, found bool) {
+func (f *RepeatFilter) Find(i *alerts.Incident, words string) (event alerts.Hash, found bool) {
 	words = withoutStamps(words)
-	if event, found = f.events[keyOf(i.ID, words)]; found {
+	if event, found = f.events[wordsKeyOf(i.ID, words)]; found {
 		return event, true
 	}
 	if strings.HasSuffix(withoutStamps(i.Raised.Note), words) { // the station may have put a remark before them
@@ -72,6 +75,6 @@ func (f *Filter) Find(i *alerts.Incident, words string) (event alerts.Hash, foun
 
 // IsReading reports whether an incident was given these words with many other numbers: a counter or a temperature, no longer
 // another floor.
-func (f *Filter) IsReading(in alerts.IncidentID, words string) bool {
-	return f.variants[keyOf(in, withoutNumbers(words))] >= maxVariants
+func (f *RepeatFilter) IsReading(in alerts.IncidentID, words string) bool {
+	return f.variants[wordsKeyOf(in, withoutNumbers(words))] >= maxVariants
 }

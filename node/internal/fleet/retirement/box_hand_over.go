@@ -1,4 +1,4 @@
-package retired
+package retirement
 
 import (
 	"context"
@@ -14,16 +14,16 @@ var errNotTaken = errors.New("no post or centre of the cell can store them now")
 
 // handOver is one attempt to have everything on this box confirmed over one link.
 type handOver struct {
-	Config
+	HandOverConfig
 	post    *link
-	settled map[name]bool // also by earlier attempts
+	settled map[itemName]bool // also by earlier attempts
 	events  map[alerts.Hash]alerts.Event
 	left    int // items that were not confirmed
 }
 
 // run returns nil if everything is settled. The events of a cell go first, since they name the rest.
 func (h *handOver) run(ctx context.Context) error {
-	names := map[alerts.CellID][]name{}
+	names := map[alerts.CellID][]itemName{}
 	for _, cell := range h.Records.KnownCells() {
 		pending := h.Records.PendingOf(cell) // before the record, into which they may move
 		recorded, err := h.recordedOnlyHere(cell)
@@ -32,18 +32,18 @@ func (h *handOver) run(ctx context.Context) error {
 		}
 		for _, e := range append(recorded, pending...) {
 			h.events[e.ID] = e
-			names[cell] = append(names[cell], name{Kind: kindEvent, Incident: e.Incident, Hash: e.ID})
+			names[cell] = append(names[cell], itemName{Kind: kindEvent, Incident: e.Incident, Hash: e.ID})
 		}
 	}
 	for _, e := range h.events { // the view may not have noted their photos yet
 		for _, photo := range alerts.MediaIn(e.Body) {
-			names[e.Cell] = append(names[e.Cell], name{Kind: kindAttachment, Sort: attachments.Evidence, Incident: e.Incident, Hash: photo})
+			names[e.Cell] = append(names[e.Cell], itemName{Kind: kindAttachment, Sort: attachments.Evidence, Incident: e.Incident, Hash: photo})
 		}
 	}
 	held, err := h.Attachments.AllHeld()
 	for _, x := range held {
 		cell := h.cellOf(x.Incident)
-		names[cell] = append(names[cell], name{Kind: kindAttachment, Sort: x.Sort, Incident: x.Incident, Hash: x.Hash})
+		names[cell] = append(names[cell], itemName{Kind: kindAttachment, Sort: x.Sort, Incident: x.Incident, Hash: x.Hash})
 	}
 	for cell, all := range names {
 		if err := h.offer(ctx, cell, all); err != nil {
@@ -85,7 +85,7 @@ func (h *handOver) recordedOnlyHere(cell alerts.CellID) (events []alerts.Event, 
 			break
 		}
 		last := entries[len(entries)-1]
-		receipts, err := h.post.ask(request{cell, []item{{Name: name{Kind: kindChain, Index: last.Index, Hash: last.Chain}}}})
+		receipts, err := h.post.ask(offer{cell, []item{{Name: itemName{Kind: kindChain, Index: last.Index, Hash: last.Chain}}}})
 		if err != nil {
 			return nil, err
 		}
@@ -104,9 +104,9 @@ func (h *handOver) recordedOnlyHere(cell alerts.CellID) (events []alerts.Event, 
 }
 
 // offer names what is not settled yet, and sends the content of what the post wants.
-func (h *handOver) offer(ctx context.Context, cell alerts.CellID, names []name) error {
+func (h *handOver) offer(ctx context.Context, cell alerts.CellID, names []itemName) error {
 	var open []item
-	listed := map[name]bool{}
+	listed := map[itemName]bool{}
 	for _, n := range names {
 		if !h.settled[n] && !listed[n] {
 			open, listed[n] = append(open, item{Name: n}), true
@@ -129,7 +129,7 @@ func (h *handOver) offer(ctx context.Context, cell alerts.CellID, names []name) 
 
 // send makes one request, and returns the items whose content is wanted.
 func (h *handOver) send(cell alerts.CellID, items []item) (lacking []item, _ error) {
-	receipts, err := h.post.ask(request{cell, items})
+	receipts, err := h.post.ask(offer{cell, items})
 	for k, r := range receipts {
 		switch {
 		case r == settled:

@@ -1,9 +1,4 @@
-// Package ledger lists what one person has worked on in a month (工作台账), from the record. It stores nothing, and answers nobody
-// but that person.
-//
-// The rule not to break: a ledger is printed and handed on. A row holds only names from the county's rules and lists, never what
-// somebody wrote, and there is none for a confidential incident.
-package ledger
+package archive
 
 import (
 	"cmp"
@@ -15,22 +10,26 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
-	"hivemesh/node/internal/incident/archive"
 	"hivemesh/node/internal/incident/view"
 )
+
+// A ledger (工作台账) lists what one person has worked on in a month, from the record. It is shown to nobody but that person.
+//
+// The rule not to break: a ledger is printed and handed on. A row holds only names from the county's rules and lists, never what
+// somebody wrote, and there is none for a confidential incident.
 
 // workKinds are the events that put an incident into their maker's ledger.
 var workKinds = []alerts.Kind{alerts.KindRaised, alerts.KindAccepted, alerts.KindOnScene, alerts.KindFeedback, alerts.KindStepped, alerts.KindResolved}
 
-// Reader makes ledgers at a station whose archive has an index.
-type Reader struct {
+// LedgerReader makes ledgers at a station whose archive has an index.
+type LedgerReader struct {
 	County  *county.County
 	View    *view.View
-	Archive *archive.Archive
+	Archive *Archive
 }
 
 // Month returns who's ledger for the month that begins at from. Errors: api.ErrNoHistory, *api.Problem.
-func (r Reader) Month(ctx context.Context, who alerts.Subject, from time.Time) (api.Ledger, error) {
+func (r LedgerReader) Month(ctx context.Context, who alerts.Subject, from time.Time) (api.Ledger, error) {
 	if !r.followsHomeOf(who) {
 		return api.Ledger{}, api.NewProblem(http.StatusServiceUnavailable, "no_history", "this station does not keep your township's record", "ask at your own police post").
 			InChinese("本站不存您所在乡镇的记录，请连上本乡镇的派出所再查")
@@ -55,14 +54,14 @@ func (r Reader) Month(ctx context.Context, who alerts.Subject, from time.Time) (
 	return out, nil
 }
 
-func (r Reader) followsHomeOf(who alerts.Subject) bool {
+func (r LedgerReader) followsHomeOf(who alerts.Subject) bool {
 	home, known := r.County.File().Place(who.Home)
 	return !known || slices.Contains(r.View.Cells(), r.County.CellOfPlace(alerts.Place{Point: &home.Place}))
 }
 
 // withheld returns the incidents that are confidential, or may have become so in a cell that is not followed here, and all that
 // were ever merged with one of them.
-func (r Reader) withheld(rules *alerts.Rules, all map[alerts.IncidentID]*alerts.Incident) map[alerts.IncidentID]bool {
+func (r LedgerReader) withheld(rules *alerts.Rules, all map[alerts.IncidentID]*alerts.Incident) map[alerts.IncidentID]bool {
 	joined := map[alerts.IncidentID][]alerts.IncidentID{}
 	var next []alerts.IncidentID
 	for id, i := range all {

@@ -1,9 +1,4 @@
-// Package retired is how a box finds out that it was replaced or expelled, and how a replaced box hands what it holds to a post or
-// centre. Box is its side, Post the county's. It deletes nothing: package wipe does.
-//
-// The rule not to break: a revoked station is told its own revocation, and whether what it offers is still wanted. It is never sent
-// anything else.
-package retired
+package retirement
 
 import (
 	"bufio"
@@ -22,6 +17,12 @@ import (
 	"hivemesh/node/internal/incident/attachments"
 	"hivemesh/node/internal/incident/view"
 )
+
+// By this exchange a box finds out that it was replaced or expelled, and a replaced box hands what it holds to a post or centre.
+// It deletes nothing.
+//
+// The rule not to break: a revoked station is told its own revocation, and whether what it offers is still wanted. It is never sent
+// anything else.
 
 const (
 	// A request has at most maxItems, and is closed once it has batchBytes of content. With one more photo it still fits in a frame.
@@ -54,8 +55,8 @@ type Records interface {
 	Adopt(alerts.Event) <-chan error
 }
 
-// Config is what both sides are made of.
-type Config struct {
+// HandOverConfig is what both sides are made of.
+type HandOverConfig struct {
 	Self        alerts.StationID
 	Mesh        Mesh
 	Records     Records
@@ -70,41 +71,41 @@ type greeting struct {
 	Revocation []byte `cbor:"1,keyasint,omitempty"` // of the caller
 }
 
-// request offers items of one cell.
-type request struct {
+// offer offers items of one cell.
+type offer struct {
 	Cell  alerts.CellID `cbor:"1,keyasint"`
 	Items []item        `cbor:"2,keyasint"`
 }
 
-type answer struct {
+type offerAnswer struct {
 	Receipts []receipt `cbor:"1,keyasint"` // one for each item
 }
 
 // item is offered by its name first, and with its content if it is wanted.
 type item struct {
-	Name    name   `cbor:"1,keyasint"`
-	Content []byte `cbor:"2,keyasint,omitempty"`
-	Cert    []byte `cbor:"3,keyasint,omitempty"` // of an event's maker
+	Name    itemName `cbor:"1,keyasint"`
+	Content []byte   `cbor:"2,keyasint,omitempty"`
+	Cert    []byte   `cbor:"3,keyasint,omitempty"` // of an event's maker
 }
 
-type name struct {
-	Kind     kind              `cbor:"1,keyasint"`
+type itemName struct {
+	Kind     itemKind          `cbor:"1,keyasint"`
 	Hash     alerts.Hash       `cbor:"2,keyasint"`
 	Incident alerts.IncidentID `cbor:"3,keyasint,omitempty"`
 	Index    uint64            `cbor:"4,keyasint,omitempty"`
 	Sort     attachments.Sort  `cbor:"5,keyasint,omitempty"`
 }
 
-func (n name) held() attachments.Held {
+func (n itemName) held() attachments.Held {
 	return attachments.Held{Incident: n.Incident, Hash: n.Hash, Sort: n.Sort}
 }
 
-type kind uint
+type itemKind uint
 
 const (
-	kindEvent      kind = iota + 1
-	kindAttachment      // of a Sort
-	kindChain           // a record up to Index, where its running hash is Hash; it has no content
+	kindEvent      itemKind = iota + 1
+	kindAttachment          // of a Sort
+	kindChain               // a record up to Index, where its running hash is Hash; it has no content
 )
 
 type receipt uint
@@ -143,12 +144,12 @@ func (l *link) close() {
 	l.conn.Close()
 }
 
-func (l *link) ask(req request) ([]receipt, error) {
+func (l *link) ask(req offer) ([]receipt, error) {
 	l.conn.SetDeadline(time.Now().Add(requestTimeout))
 	if err := wire.WriteFrame(l.conn, req); err != nil {
 		return nil, err
 	}
-	var a answer
+	var a offerAnswer
 	if err := wire.ReadFrame(l.r, &a); err != nil {
 		return nil, err
 	}

@@ -1,4 +1,4 @@
-package unpaired
+package pairing
 
 import (
 	"slices"
@@ -7,33 +7,33 @@ import (
 	"hivemesh/alerts"
 )
 
-// State is where a waiting box stands.
-type State string
+// BoxState is where a waiting box stands.
+type BoxState string
 
 // The states of a waiting box.
 const (
-	Connecting  State = "connecting"
-	Waiting     State = "waiting" // it has a code
-	Paired      State = "paired"
-	NoNetwork   State = "no_network"
-	NoAnswer    State = "no_answer"
-	OtherCounty State = "other_county"
-	NoAuthority State = "no_authority"
-	Busy        State = "busy"
-	NotSaved    State = "not_saved"
+	Connecting  BoxState = "connecting"
+	Waiting     BoxState = "waiting" // it has a code
+	Paired      BoxState = "paired"
+	NoNetwork   BoxState = "no_network"
+	NoAnswer    BoxState = "no_answer"
+	OtherCounty BoxState = "other_county"
+	NoAuthority BoxState = "no_authority"
+	Busy        BoxState = "busy"
+	NotSaved    BoxState = "not_saved"
 )
 
 // The states of a retired box, until it has wiped itself.
 const (
-	Replaced         State = "replaced"
-	ReplacedNoAnswer State = "replaced_no_answer"
-	ReplacedNotTaken State = "replaced_not_taken"
-	Expelled         State = "expelled"
+	Replaced         BoxState = "replaced"
+	ReplacedNoAnswer BoxState = "replaced_no_answer"
+	ReplacedNotTaken BoxState = "replaced_not_taken"
+	Expelled         BoxState = "expelled"
 )
 
-// Status is what the box shows, and answers at /pairing.json.
-type Status struct {
-	State  State       `json:"state"`
+// BoxStatus is what the box shows, and answers at /pairing.json.
+type BoxStatus struct {
+	State  BoxState    `json:"state"`
 	Code   string      `json:"code,omitempty"` // in groups of three digits
 	County string      `json:"county"`
 	Title  alerts.Text `json:"title"`
@@ -41,13 +41,13 @@ type Status struct {
 	Cause  string      `json:"cause,omitempty"` // for a technician, in English
 }
 
-// NewStatus returns a state with its words.
-func NewStatus(county string, state State, code string, cause error) Status {
+// NewBoxStatus returns a state with its words.
+func NewBoxStatus(county string, state BoxState, code string, cause error) BoxStatus {
 	var groups []string
 	for group := range slices.Chunk([]byte(code), 3) {
 		groups = append(groups, string(group))
 	}
-	s := Status{State: state, Code: strings.Join(groups, " "), County: county}
+	s := BoxStatus{State: state, Code: strings.Join(groups, " "), County: county}
 	if cause != nil {
 		s.Cause = cause.Error()
 	}
@@ -55,7 +55,7 @@ func NewStatus(county string, state State, code string, cause error) Status {
 	return s
 }
 
-func (s State) words() (title, advice alerts.Text) {
+func (s BoxState) words() (title, advice alerts.Text) {
 	t := func(zh, en string) alerts.Text { return alerts.Text{Zh: zh, En: en} }
 	replaced := t("这台设备已被替换", "This box has been replaced")
 	switch s {
