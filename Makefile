@@ -103,7 +103,7 @@ check: ui ## what a contributor runs before a commit: format, vet, staticcheck, 
 	@bad="$$(gofmt -l $(GO_FILES))"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }
 	GOGC=400 go vet ./...
 	GOGC=400 go run $(STATICCHECK) ./...
-	go test -vet=off -tags nopages -run 'TestImportsRunOneWay|TestRulesArePure|TestEveryMutantCanBePlanted' ./cmd/hive ./node/sim/mutants
+	go test -vet=off -tags nopages ./node/internal/harness/layout ./node/sim/mutants
 	cd ui && npm run --silent check
 	cd ui && npm run --silent lint
 

@@ -32,7 +32,7 @@ func needsARM(t *testing.T) {
 // The golden figures of alerts/geo_test.go cover today's formulas. This test finds a new one that would differ on arm64.
 func TestARMFusesNoArithmeticOfTheRules(t *testing.T) {
 	needsARM(t)
-	build := exec.Command("go", "build", "-gcflags=-S", module+"alerts")
+	build := exec.Command("go", "build", "-gcflags=-S", "hivemesh/alerts")
 	build.Env = append(os.Environ(), "GOARCH=arm64")
 	code, err := build.CombinedOutput()
 	if err != nil || !strings.Contains(string(code), "FMULD") {

@@ -1,4 +1,4 @@
-package main
+package layout
 
 import (
 	"go/ast"
@@ -19,7 +19,7 @@ func TestInterfacesUnderNodeAreSmall(t *testing.T) {
 		s.packages[p.ImportPath] = p
 	}
 	for at, p := range s.packages {
-		if !within(p.name(), []string{"node"}) {
+		if !within(p.name(), "node") {
 			continue
 		}
 		for _, f := range s.files(at) {
@@ -44,8 +44,7 @@ func TestInterfacesUnderNodeAreSmall(t *testing.T) {
 
 // A handler that held a Config, or the parts that it is built from, could reach as much as one that held the Station.
 func TestNoHandlerHoldsTheStation(t *testing.T) {
-	all := packages(t)
-	web := all[slices.IndexFunc(all, func(p pkg) bool { return p.name() == "node/web" })]
+	web := packageNamed(t, "node/web")
 	for _, f := range parse(t, web.Dir, web.GoFiles) {
 		ast.Inspect(f, func(n ast.Node) bool {
 			switch n := n.(type) {
