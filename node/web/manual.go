@@ -30,6 +30,24 @@ const (
 	longPage = 5
 )
 
+// movedPages says where the subject of a released page is once that page is gone. Its address is printed on sheets and sent in
+// messages, so it keeps working. A target is a page of the manual, or a path.
+var movedPages = map[string]string{
+	"report": "kiosk", "affairs": "kiosk",
+	"check-in": "phone", "nearby": "phone",
+	"streets": "village",
+	"sign-in": "people",
+	"map":     "territory",
+	"sealed":  "privacy", "access-log": "privacy",
+	"image": "boxes", "kiosk-box": "boxes", "disk": "boxes",
+	"clocks": "networks", "cells": "networks",
+	"modem": "bell", "line": "bell", "loudspeaker": "bell",
+	"station":     "watching",
+	"release-key": "upgrade",
+	"figures":     "promises",
+	"live":        "/docs",
+}
+
 //go:embed manual
 var manualFiles embed.FS
 
@@ -69,11 +87,25 @@ func (s *pageServer) manual(to *router, files fs.FS) {
 			s.files.serveBytes(w, r, name, body)
 			return
 		}
+		if target, moved := movedTo(name); moved { // not for good: a station may go back to a release that has the page
+			http.Redirect(w, r, target, http.StatusFound)
+			return
+		}
 		pageNotFound(w)
 	})
 	to.mux.HandleFunc("GET /manual/page.css", func(w http.ResponseWriter, r *http.Request) {
 		http.ServeFileFS(w, r, manualFiles, "manual/page.css")
 	})
+}
+
+// movedTo returns the path that stands for a page that is gone, in the language that its name asks for.
+func movedTo(name string) (path string, moved bool) {
+	page := strings.TrimSuffix(strings.TrimSuffix(name, ".md"), inChinese)
+	target, moved := movedPages[page]
+	if strings.HasPrefix(target, "/") {
+		return target, moved
+	}
+	return "/manual/" + target + strings.TrimPrefix(name, page), moved
 }
 
 // readsChinese reports whether the browser does not prefer English to Chinese. A program that names no language gets English.

@@ -3,11 +3,18 @@ package web
 import (
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 )
+
+func getPage(s *Server, path string) *httptest.ResponseRecorder {
+	w := httptest.NewRecorder()
+	s.Handler().ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://127.0.0.1:8080"+path, nil))
+	return w
+}
 
 // New pages of the manual are served and listed in the index, links between pages work, and pages cannot run scripts.
 func TestTheManual(t *testing.T) {
@@ -17,16 +24,12 @@ func TestTheManual(t *testing.T) {
 		"kiosk.md":    {Data: []byte("# The kiosk\n\n## 上报 Raise an alert\n\n## 上报 Raise an alert\n\n| a | b |\n|---|---|\n| 1 | 2 |\n\n<script>alert(1)</script> [x](javascript:alert(1))\n")},
 		"kiosk.zh.md": {Data: []byte("# 站点屏\n")},
 		"long.md":     {Data: []byte("# Long\n\n## `hive top`\n\n### Deep\n\n## 二\n\n## c\n\n## d\n\n## e\n")},
+		"modem.md":    {Data: []byte("# Not merged yet\n")},
 		"new.md":      {Data: []byte("# A <b>new</b> page\n")},
 		"shot.png":    {Data: []byte("\x89PNG\r\n\x1a\n")},
 		"shot.webp":   {Data: []byte("RIFF")},
 	}})
 	defer s.Close()
-	get := func(path string) *httptest.ResponseRecorder {
-		w := httptest.NewRecorder()
-		s.Handler().ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://127.0.0.1:8080"+path, nil))
-		return w
-	}
 	for _, c := range []struct {
 		path, kind string
 		has, lacks []string
@@ -36,11 +39,12 @@ func TestTheManual(t *testing.T) {
 		{"/manual/kiosk.zh", "text/html", []string{`<html lang="zh-CN">`, `href="/manual/kiosk.md"`}, nil},
 		{"/manual/index.zh.md", "text/html", []string{`<a href="kiosk.zh.md">站点屏`}, []string{`href="kiosk.md"`, `href="new.md"`}},
 		{"/manual/long", "text/html", []string{`<a href="#hive-top">hive top</a>`, `<a href="#%e4%ba%8c">二</a>`}, []string{`href="#deep"`}},
+		{"/manual/modem", "text/html", []string{"Not merged yet"}, nil},
 		{"/manual/shot.png", "image/png", nil, nil},
 		{"/manual/shot.webp", "image/webp", nil, nil},
 		{"/manual/page.css", "text/css", nil, nil},
 	} {
-		a := get(c.path)
+		a := getPage(s, c.path)
 		if a.Code != http.StatusOK || !strings.HasPrefix(a.Header().Get("Content-Type"), c.kind) {
 			t.Errorf("%s: %d %s", c.path, a.Code, a.Header().Get("Content-Type"))
 		}
@@ -55,11 +59,19 @@ func TestTheManual(t *testing.T) {
 			}
 		}
 	}
-	if a := get("/manual"); a.Code != http.StatusMovedPermanently || a.Header().Get("Location") != "/manual/" {
+	if a := getPage(s, "/manual"); a.Code != http.StatusMovedPermanently || a.Header().Get("Location") != "/manual/" {
 		t.Errorf("/manual: %d %v", a.Code, a.Header())
 	}
+	for path, want := range map[string]string{
+		"/manual/report": "/manual/kiosk", "/manual/report.md": "/manual/kiosk.md", "/manual/report.zh": "/manual/kiosk.zh",
+		"/manual/affairs.zh.md": "/manual/kiosk.zh.md", "/manual/live.zh.md": "/docs",
+	} {
+		if a := getPage(s, path); a.Code != http.StatusFound || a.Header().Get("Location") != want {
+			t.Errorf("%s: %d to %q, want %s", path, a.Code, a.Header().Get("Location"), want)
+		}
+	}
 	for _, path := range []string{"/manual/none", "/manual/../page.html", "/manual/page.html"} {
-		if a := get(path); a.Code == http.StatusOK {
+		if a := getPage(s, path); a.Code == http.StatusOK {
 			t.Errorf("%s: %d", path, a.Code)
 		}
 	}
@@ -92,6 +104,28 @@ func TestTheManualIsInTheBrowsersLanguage(t *testing.T) {
 		vary := a.Header().Values("Vary")
 		if !strings.Contains(a.Body.String(), `<html lang="`+c.want+`">`) || slices.Contains(vary, "Accept-Language") != c.varies {
 			t.Errorf("%s for %q is not in %s, or its Vary is wrong: %v\n%.60s", c.path, c.accepts, c.want, vary, a.Body)
+		}
+	}
+}
+
+// releasedPages are the pages of the manual that a release has had.
+const releasedPages = `access-log affairs assessment backup begin bell boxes cells check-in clocks course desk disk figures first-township glossary
+history https image index inputs kiosk kiosk-box limits line live loudspeaker map modem nearby networks office people phone
+promises release-key repair report rules sealed search sheet-desk sheet-kiosk sheet-phone sign-in station streets upgrade
+village warnings watching`
+
+func TestEveryReleasedPageOfTheManualKeepsItsAddress(t *testing.T) {
+	s := New(Config{Station: newCounty().at("xinzhuang"), Manual: os.DirFS("../../ui/manual")})
+	defer s.Close()
+	for page := range strings.FieldsSeq(releasedPages) {
+		for _, ending := range []string{"", ".md", ".zh", ".zh.md"} {
+			a := getPage(s, "/manual/"+page+ending)
+			if a.Code == http.StatusFound {
+				a = getPage(s, a.Header().Get("Location"))
+			}
+			if a.Code != http.StatusOK {
+				t.Errorf("/manual/%s%s: %d; movedPages must lead from it to a page that exists", page, ending, a.Code)
+			}
 		}
 	}
 }

@@ -1,0 +1,91 @@
+package ui_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// wordBudgets has the English words of each page of the manual. A translation has the same outline, and so needs no budget.
+// Whoever adds a paragraph chooses one to remove; whoever shortens a page lowers its budget.
+var wordBudgets = map[string]int{
+	"access-log":     1192,
+	"affairs":        1433,
+	"assessment":     1023,
+	"backup":         2151,
+	"begin":          754,
+	"bell":           3070,
+	"boxes":          2120,
+	"cells":          906,
+	"check-in":       1129,
+	"clocks":         782,
+	"course":         3431,
+	"desk":           3431,
+	"disk":           948,
+	"figures":        3522,
+	"first-township": 3406,
+	"glossary":       1013,
+	"history":        1276,
+	"https":          2418,
+	"image":          1205,
+	"index":          824,
+	"inputs":         2592,
+	"kiosk":          2149,
+	"kiosk-box":      861,
+	"line":           1303,
+	"live":           1214,
+	"loudspeaker":    1031,
+	"map":            1048,
+	"modem":          989,
+	"nearby":         798,
+	"networks":       1391,
+	"office":         2788,
+	"people":         5323,
+	"phone":          2443,
+	"promises":       1708,
+	"release-key":    1260,
+	"repair":         2017,
+	"report":         1174,
+	"rules":          4659,
+	"sealed":         422,
+	"search":         3815,
+	"sheet-desk":     202,
+	"sheet-kiosk":    166,
+	"sheet-phone":    209,
+	"sign-in":        837,
+	"station":        1725,
+	"streets":        654,
+	"upgrade":        3119,
+	"village":        2206,
+	"warnings":       1824,
+	"watching":       2513,
+}
+
+// limitsPage is for looking up, and has a row for each limit of the code.
+const limitsPage = "limits"
+
+func TestEachPageOfTheManualKeepsToItsBudget(t *testing.T) {
+	files, err := filepath.Glob("manual/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		page := strings.TrimSuffix(filepath.Base(file), ".md")
+		if wordBudgets[page] == 0 && page != limitsPage && !strings.HasSuffix(page, ".zh") {
+			t.Errorf("%s has no budget of words: give it one in wordBudgets", file)
+		}
+	}
+	for page, budget := range wordBudgets {
+		text, err := os.ReadFile("manual/" + page + ".md")
+		words, spare := len(strings.Fields(string(text))), budget/10
+		switch {
+		case err != nil:
+			t.Errorf("%v: remove the budget of a page that is gone", err)
+		case words > budget+spare:
+			t.Errorf("%s.md has %d words, and a budget of %d: remove what the reader would not act on", page, words, budget)
+		case words < budget-spare:
+			t.Errorf("%s.md has %d words, and a budget of %d: lower the budget", page, words, budget)
+		}
+	}
+}
