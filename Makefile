@@ -11,7 +11,7 @@ GO_FILES    = $(shell git ls-files -co --exclude-standard '*.go')
 PEERS       = mosquitto rsyslogd sipp kamailio baresip
 
 .DEFAULT_GOAL := help
-.PHONY: help run build ui pictures test changed browser firefox $(PEERS) check package install fuzz bench sim month scale chaos nat county boxes examples chaos-program mutants clean
+.PHONY: help run build ui pictures test test-all test-long changed browser firefox oathtool $(PEERS) check package install fuzz bench sim month scale chaos nat county boxes examples chaos-program mutants clean
 
 help: ## list the targets
 	@grep -hE '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 12
@@ -36,25 +36,32 @@ ui/node_modules/.package-lock.json: ui/package-lock.json
 # Stations under test sync their disks thousands of times: they lie in memory if that has room and may hold programs.
 # t.TempDir prefers GOTMPDIR to TMPDIR.
 IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 && $$4 > 4000000 {print "TMPDIR=/dev/shm GOTMPDIR=/dev/shm"}')
-# make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in bin/go-tests.json.
+# make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in the JSON file.
 # nopages leaves screens and manual out of the stations, so that a change there does not void go's cached results.
-GO_TEST = $(IN_MEMORY) HIVE_TEST_NEEDS_MOSQUITTO=1 HIVE_TEST_NEEDS_RSYSLOG=1 HIVE_TEST_NEEDS_SIP=1 GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg --jsonfile bin/go-tests.json -- -vet=off -tags nopages -p 4 -timeout 40m
 # The longest packages start first.
-test: build browser firefox $(PEERS) $(GOTESTSUM) ## every test: Go, screens, and the county in a browser
-	$(GO_TEST) ./node ./cmd/hive ./cluster/record ./...
-	cd ui && npm run --silent test
-	cd ui && $(IN_MEMORY) npm run --silent e2e
+go-test = $(IN_MEMORY) GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg $(1) -- -vet=off -tags nopages -p 4 -timeout 40m $(2) ./node ./cmd/hive ./cluster/record ./...
+QUICK_GO = $(call go-test,--hide-summary skipped --jsonfile bin/go-quick.json,-short)
+JOURNEYS = cd ui && $(IN_MEMORY) node e2e/run.js
 
+test: build browser $(GOTESTSUM) ## the quick tier: every Go package with -short, the screens' units, six journeys in a browser; ten minutes
+	$(QUICK_GO)
+	cd ui && npm run --silent test
+	$(JOURNEYS) --quick
+	@awk -f .ci/quick-tier.awk bin/go-quick.json
+
+test-all: test-long ## every test
+	cd ui && npm run --silent test
+	$(JOURNEYS) --quick
+
+test-long: build browser firefox oathtool $(PEERS) $(GOTESTSUM) ## the long tier: every Go test in full, and the browser tests that make test leaves out
+	HIVE_TEST_NEEDS_MOSQUITTO=1 HIVE_TEST_NEEDS_RSYSLOG=1 HIVE_TEST_NEEDS_SIP=1 $(call go-test,--jsonfile bin/go-tests.json)
+	$(JOURNEYS) --long
+
+# Go's cache of results leaves out the packages that a change cannot affect.
 SINCE ?= HEAD
-CHANGED = { git diff --name-only --no-renames $(SINCE) --; git ls-files -o --exclude-standard; }
-changed: ui/node_modules/.package-lock.json $(PEERS) $(GOTESTSUM) ## while you work: the tests that can be affected by what changed since the last commit, or since SINCE=main
-	@set -ef; files="$$($(CHANGED))"; \
-	[ -n "$$files" ] || { echo "nothing has changed since $(SINCE); name an earlier commit with SINCE="; exit; }; \
-	tests="$$(echo "$$files" | go run ./cmd/tiers tests)"; \
-	[ -z "$$tests" ] || echo "$$tests" | while read -r args; do $(GO_TEST) $$args </dev/null; done; \
-	if echo "$$files" | grep -Eq '^ui/(src/|scripts/|[^/]*\.(json|ts|js)$$)'; then (cd ui && npx --no-install vitest run --changed $(SINCE) --passWithNoTests); fi; \
-	pages="$$(cd ui && node e2e/run.js --list --changed $$files)"; \
-	if [ -n "$$pages" ]; then $(MAKE) --silent build browser firefox; cd ui && $(IN_MEMORY) node e2e/run.js --changed $$files; fi
+changed: ui/node_modules/.package-lock.json $(GOTESTSUM) ## while you work: the quick Go tests, and the screens' units for what changed since the last commit, or since SINCE=main
+	$(QUICK_GO)
+	cd ui && npx --no-install vitest run --changed $(SINCE) --passWithNoTests
 
 $(GOTESTSUM):
 	GOGC=400 GOBIN=$(CURDIR)/$(@D) go install gotest.tools/gotestsum@$(notdir $(@D))
@@ -73,8 +80,6 @@ firefox:
 	apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends firefox-esr >/dev/null
 
 # Debian's oathtool stands for an authenticator app in the tests of the second factor.
-.PHONY: oathtool
-test changed: oathtool
 oathtool:
 	@if command -v oathtool >/dev/null; then exit 0; fi; \
 	if [ "$$(id -u)" != 0 ]; then echo "the tests of the second factor need: apt-get install oathtool" >&2; exit 1; fi; \

@@ -60,6 +60,7 @@ func allClears(t *testing.T, n *Node) float64 {
 }
 
 func TestARealAlertmanagersAlertsReachTheDeskAndTheirEndsRaiseNothing(t *testing.T) {
+	longTier(t)
 	program, err := exec.LookPath("prometheus-alertmanager")
 	if err != nil && os.Getenv("HIVE_TEST_NEEDS_ALERTMANAGER") != "" {
 		t.Fatal(err)

@@ -59,6 +59,7 @@ func bigData() []byte {
 
 // inBigCounty runs f with the ten stations up, all in the home cell still. changes are made before they start.
 func inBigCounty(t *testing.T, f func(m *mesh), changes ...func(m *mesh)) {
+	longTier(t)
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
 		made, err := MakeCounty(t.TempDir(), 8080, Tables{County: bigData(), Rules: configs.Rules})

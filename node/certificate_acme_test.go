@@ -40,6 +40,7 @@ const (
 
 // newACMEPost founds a county. forward says which of the public ports lead to the post's.
 func newACMEPost(t *testing.T, forward func(port int) acmetest.Options) *acmePost {
+	longTier(t)
 	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
 	if err != nil {
 		t.Fatal(err)

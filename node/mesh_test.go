@@ -69,10 +69,15 @@ var (
 )
 
 func newMesh(t *testing.T) *mesh {
-	if testing.Short() {
-		t.Skip("whole counties take minutes")
-	}
 	return &mesh{t: t, net: memnet.New(1), configs: map[string]Config{}, machine: map[string]string{}, nodes: map[string]*Node{}, bad: map[string]*disk.FaultInjector{}}
+}
+
+// longTier leaves a test to make test-all: it takes more than five seconds of processor time, or needs another program.
+func longTier(t testing.TB) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 }
 
 // inVirtualTime runs f in a time of its own, beside other tests: a county has its own files and network, and one alone
@@ -84,8 +89,9 @@ func inVirtualTime(t *testing.T, f func(t *testing.T)) {
 }
 
 // inCounty runs f with the five stations up, in virtual time. It is for tests about five stations or about quick elections:
-// an hour costs half as much with LinksMixed, and far less in inSmallCounty.
+// an hour costs half as much with LinksMixed, and far less in inSmallCounty, which is also in the quick tier.
 func inCounty(t *testing.T, links string, f func(m *mesh)) {
+	longTier(t)
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
 		m.found(links)
@@ -256,9 +262,26 @@ func (m *mesh) eventually(within time.Duration, what string, ok func() bool) {
 	for !ok() {
 		waited := time.Since(begin)
 		if waited > within {
+			m.logStations()
 			m.t.Fatalf("not within %v: %s", within, what)
 		}
 		time.Sleep(max(20*time.Millisecond, waited/20)) // looking costs real time, waiting does not
+	}
+}
+
+// logStations says where each running station stands. A seed does not fix the order of goroutines, so a failure may never recur.
+func (m *mesh) logStations() {
+	m.t.Helper()
+	for _, name := range slices.Sorted(maps.Keys(m.nodes)) {
+		n := m.nodes[name]
+		status := n.Mesh()
+		var alive []alerts.StationID
+		for _, member := range status.Members {
+			if member.Alive {
+				alive = append(alive, member.Station)
+			}
+		}
+		m.t.Logf("%s: not ready: %v; sees %v; cells %+v", name, n.Ready(), alive, status.Cells)
 	}
 }
 

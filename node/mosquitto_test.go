@@ -32,6 +32,7 @@ type mosquitto struct {
 var brokerHosts atomic.Int32
 
 func mosquittoProgram(t *testing.T) string {
+	longTier(t)
 	for _, name := range []string{"../bin/mosquitto/mosquitto", "mosquitto", "/usr/sbin/mosquitto"} {
 		if path, err := exec.LookPath(name); err == nil {
 			return path

@@ -30,6 +30,7 @@ func (m *mesh) behindRouter(name string, forwarded ...int) {
 // inNATCounty runs f with the boxes behind NAT and the posts behind forwarded ports: the first is known only by the
 // boxes' seeds, the second by an advertised name. change may alter that before the stations start.
 func inNATCounty(t *testing.T, links string, change, f func(m *mesh)) {
+	longTier(t)
 	inVirtualTime(t, func(t *testing.T) {
 		m := newMesh(t)
 		m.found(links)

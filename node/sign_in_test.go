@@ -83,6 +83,7 @@ func (m *mesh) accessLogHas(admin string, want map[string]int) {
 }
 
 func TestASecondFactorAtEveryDoor(t *testing.T) {
+	longTier(t)
 	if _, err := exec.LookPath("oathtool"); err != nil {
 		t.Skip("needs oathtool: make oathtool")
 	}

@@ -89,6 +89,7 @@ func TestShippedRulesAndDashboardAskForMetricsThatAStationServes(t *testing.T) {
 }
 
 func TestPrometheusTakesTheAlertRules(t *testing.T) {
+	longTier(t)
 	promtool, err := exec.LookPath("promtool")
 	if err != nil {
 		t.Skip("promtool is not installed: apt-get install prometheus")

@@ -209,6 +209,7 @@ func (w *chaosRun) report(to io.Writer) error {
 	row("alert answered by living station", fmt.Sprintf("%v, %d silent", took, silent))
 	row("the same, machine on time", judged.String())
 	row("the same, by the station itself", t.inStation.String())
+	row("margin of AlarmAlways", fmt.Sprintf("p99 %v of %v", judged.at(.99).Round(time.Millisecond), answerBy))
 	row("this machine itself was late by", w.late.all().String())
 	row("police alarm first heard", t.sight.String())
 	row("alert known to be on the record", t.recorded.String())

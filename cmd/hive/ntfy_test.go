@@ -31,6 +31,9 @@ const pushWait = 30 * time.Second
 // ntfyProgram finds ntfy, which is both its client and its server.
 func ntfyProgram(t testing.TB) string {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("needs ntfy")
+	}
 	program, err := exec.LookPath("ntfy")
 	if err != nil && os.Getenv("HIVE_TEST_NEEDS_NTFY") != "" {
 		t.Fatal(err)

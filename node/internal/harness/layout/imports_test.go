@@ -127,7 +127,6 @@ var allowedImports = map[string][]string{
 	"cmd/hive-firstboot": {"alerts", "cluster/trust", "node/release", "node/textfile"},
 
 	"cmd/hive-install": {"alerts", "node/release"},
-	"cmd/tiers":        {},
 
 	"cmd/hive/internal/owner":  {},
 	"cmd/hive/internal/sleep":  {},

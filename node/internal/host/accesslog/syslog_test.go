@@ -36,6 +36,9 @@ func textOf(path ...string) string {
 // startRsyslog starts Debian's rsyslog on loopback. It writes the fields that it has parsed to the file out in dir.
 func startRsyslog(t *testing.T, dir, global, driver string) (port string, stop func()) {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("needs rsyslog")
+	}
 	program, modules := "../../../../bin/rsyslogd/rsyslogd", "../../../../bin/rsyslogd/usr/lib/*/rsyslog/lmnsd_gtls.so"
 	if _, err := os.Stat(program); err != nil {
 		program, modules = "/usr/sbin/rsyslogd", "/usr/lib/*/rsyslog/lmnsd_gtls.so"

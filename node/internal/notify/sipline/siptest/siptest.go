@@ -42,6 +42,9 @@ type Program struct {
 // find looks for a program in the repository's bin, then on the PATH.
 func find(t testing.TB, name string) *Program {
 	t.Helper()
+	if testing.Short() {
+		t.Skip("needs " + name)
+	}
 	p := &Program{t: t, dir: t.TempDir(), port: freePorts(), root: filepath.Join(repository(), "bin", name)}
 	p.Addr = address(p.port)
 	for _, candidate := range []string{filepath.Join(p.root, name), name, "/usr/sbin/" + name} {
