@@ -17,19 +17,22 @@ const unlisted = [...namesIn('src'), ...namesIn('src/lib').map((name) => `lib/${
 if (unlisted) throw new Error(`src/${unlisted} has no place among the layers of eslint.config.js`);
 
 // A resident's phone is a small kiosk, and the rules form asks the kiosk where a button would stand.
-const otherPage = { regex: '^\\.\\./(?!\\.\\./|kiosk/)', message: 'A page imports from no other page but the kiosk: move what they share down.' };
+// depth is the number of folders between src/pages and the importing file.
+const otherPage = (depth) => ({
+  regex: `^(\\.\\./){${depth}}(?!\\.\\./|kiosk/)`,
+  message: 'A page imports from no other page but the kiosk: move what they share down.',
+});
 
-function direction(folder, place) {
-  const upward = layers.slice(place + 1).map((higher) => ({
-    regex: `^(\\.\\./)+(lib/)?${higher.replace('lib/', '')}/`,
-    message: `${higher} stands above ${folder}: see README.md.`,
-  }));
-  return {
-    files: [`src/${folder}/**/*.{ts,svelte}`],
-    ignores: ['**/*.test.ts'],
-    rules: { 'no-restricted-imports': ['error', { patterns: folder === 'pages' ? [...upward, otherPage] : upward }] },
-  };
-}
+const above = (folder) => layers.slice(layers.indexOf(folder) + 1).map((higher) => ({
+  regex: `^(\\.\\./)+(lib/)?${higher.replace('lib/', '')}/`,
+  message: `${higher} stands above ${folder}: see README.md.`,
+}));
+
+const forbid = (folder, patterns) => ({
+  files: [`src/${folder}/**/*.{ts,svelte}`],
+  ignores: ['**/*.test.ts'],
+  rules: { 'no-restricted-imports': ['error', { patterns }] },
+});
 
 export default ts.config(
   { ignores: ['dist/', 'node_modules/'] },
@@ -59,5 +62,8 @@ export default ts.config(
       'svelte/no-navigation-without-resolve': 'off',
     },
   },
-  ...layers.map(direction),
+  ...layers.map((folder) => forbid(folder, above(folder))),
+  // A later entry replaces the earlier ones for the files that it matches.
+  forbid('pages', [...above('pages'), otherPage(1)]),
+  forbid('pages/*/*', [...above('pages'), otherPage(2)]),
 );

@@ -1,7 +1,7 @@
 // Package slipsheet writes invitation slips as one HTML file that any browser prints on A4, without a station or a script.
 //
 // The file is in Chinese whatever the locale: villagers read it. It must look like the sheet of the admin's page
-// (ui/src/pages/admin/SlipPages.svelte).
+// (ui/src/pages/admin/slips/SlipPages.svelte).
 package slipsheet
 
 import (

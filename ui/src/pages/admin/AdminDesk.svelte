@@ -7,15 +7,15 @@
   import PageButtons from '../../parts/PageButtons.svelte';
   import { say } from '../../words/words.svelte';
   import OffersLine from './OffersLine.svelte';
-  import { keepLists } from './openlists';
-  import OutcomeBar from './OutcomeBar.svelte';
-  import OwnPhoneLine from './OwnPhoneLine.svelte';
+  import { keepLists } from './lists/openlists';
+  import OutcomeBar from './people/OutcomeBar.svelte';
+  import OwnPhoneLine from './stations/OwnPhoneLine.svelte';
   import { addressOf, type Part, partOf, parts, people } from './parts';
-  import PersonSheet from './PersonSheet.svelte';
+  import PersonSheet from './people/PersonSheet.svelte';
   import { byHome, Registry, rowWords } from './registry.svelte';
   import Rows from './Rows.svelte';
   import TroubleMatters from './TroubleMatters.svelte';
-  import UnrungSoon from './UnrungSoon.svelte';
+  import UnrungSoon from './people/UnrungSoon.svelte';
   import WaitingLine from './WaitingLine.svelte';
 
   const { client, session }: { client: Client; session: Session } = $props();

@@ -6,8 +6,8 @@ import type { Session } from '../../lib/session/session.svelte';
 import AdminDesk from './AdminDesk.svelte';
 
 vi.mock('./WaitingLine.svelte', () => ({ default: () => undefined }));
-vi.mock('./UnrungSoon.svelte', () => ({ default: () => undefined }));
-vi.mock('./SpeakerPart.svelte', () => ({ default: () => undefined }));
+vi.mock('./people/UnrungSoon.svelte', () => ({ default: () => undefined }));
+vi.mock('./speaker/SpeakerPart.svelte', () => ({ default: () => undefined }));
 vi.mock('../../parts/Dialog.svelte', () => ({ default: (at: Node, { children }: { children: (at: Node) => void }) => children(at) }));
 
 const member = (id: string, name: string, role: string): Member => ({ id, name, home: 'a', roles: [role], version: '1' });

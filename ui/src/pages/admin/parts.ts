@@ -15,18 +15,18 @@ export const people: Part = { tab: 'basemap.people', title: 'admin.title' };
 
 export const parts: Part[] = [
   people,
-  { tab: 'list.tab', title: 'list.title', load: () => import('./ListPart.svelte') },
-  { tab: 'villages.tab', title: 'villages.title', load: () => import('./VillagesPart.svelte') },
-  { tab: 'health.tab', title: 'health.title', load: () => import('./StationsPart.svelte') },
-  { tab: 'slips.tab', title: 'slips.title', load: () => import('./SlipsPart.svelte') },
-  { tab: 'rules.tab', title: 'rules.title', load: () => import('./RulesPart.svelte') },
-  { tab: 'areas.tab', title: 'areas.title', load: () => import('./TerritoryPart.svelte') },
-  { tab: 'streets.tab', title: 'streets.title', load: () => import('./StreetsPart.svelte') },
-  { tab: 'basemap.map', title: 'basemap.has', load: () => import('./MapPart.svelte') },
-  { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./SpeakerPart.svelte') },
-  { tab: 'inputs.tab', title: 'inputs.title', load: () => import('./InputsPart.svelte') },
-  { tab: 'upgrade.tab', title: 'upgrade.title', load: () => import('./UpgradesPart.svelte') },
-  { tab: 'changes.tab', title: 'changes.title', load: () => import('./ChangesPart.svelte') },
+  { tab: 'list.tab', title: 'list.title', load: () => import('./lists/ListPart.svelte') },
+  { tab: 'villages.tab', title: 'villages.title', load: () => import('./villages/VillagesPart.svelte') },
+  { tab: 'health.tab', title: 'health.title', load: () => import('./stations/StationsPart.svelte') },
+  { tab: 'slips.tab', title: 'slips.title', load: () => import('./slips/SlipsPart.svelte') },
+  { tab: 'rules.tab', title: 'rules.title', load: () => import('./rules/RulesPart.svelte') },
+  { tab: 'areas.tab', title: 'areas.title', load: () => import('./territory/TerritoryPart.svelte') },
+  { tab: 'streets.tab', title: 'streets.title', load: () => import('./streets/StreetsPart.svelte') },
+  { tab: 'basemap.map', title: 'basemap.has', load: () => import('./basemap/MapPart.svelte') },
+  { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./speaker/SpeakerPart.svelte') },
+  { tab: 'inputs.tab', title: 'inputs.title', load: () => import('./inputs/InputsPart.svelte') },
+  { tab: 'upgrade.tab', title: 'upgrade.title', load: () => import('./upgrades/UpgradesPart.svelte') },
+  { tab: 'changes.tab', title: 'changes.title', load: () => import('./changes/ChangesPart.svelte') },
 ];
 
 /** The fragment of the page's address that names a tab. */
