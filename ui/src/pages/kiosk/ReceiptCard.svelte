@@ -12,7 +12,8 @@
   import SentMark from '../../parts/SentMark.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { say } from '../../words/words.svelte';
-  import { isErrand, openSteps, type Errand, type Step } from './asking';
+  import { isErrand, openSteps, type Errand } from './asking';
+  import type { Step } from './steps';
   import { isLate } from './deliverywarning';
   import ReceiptEnd from './ReceiptEnd.svelte';
   import ReceiptForm from './ReceiptForm.svelte';

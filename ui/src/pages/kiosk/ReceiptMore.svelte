@@ -1,7 +1,8 @@
 <script lang="ts" module>
   import { isAppointment } from '../../lib/county/categories';
   import { say, type Key } from '../../words/words.svelte';
-  import { questionsOf, stepOf, type Errand, type Step } from './asking';
+  import { questionsOf, type Errand } from './asking';
+  import { stepOf, type Step } from './steps';
   import type { Reported } from './reported.svelte';
 
   /** What else the reporter may do now: each button's words, and the questions or the form that it opens. */

@@ -8,7 +8,8 @@
   import { travelWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Ask from './Ask.svelte';
-  import { asksLooksOnly, stepOf, type Step } from './asking';
+  import { asksLooksOnly } from './asking';
+  import { stepOf, type Step } from './steps';
   import Compass from './Compass.svelte';
   import type { Reported } from './reported.svelte';
   import { placeAction, placeQuestion } from './whereabouts';

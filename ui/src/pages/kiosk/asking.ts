@@ -1,16 +1,14 @@
-import type { Category, RaiseBody } from '../../lib/api/api';
+import type { Category } from '../../lib/api/api';
 import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
 import { whereQuestion } from '../../lib/county/unplaced';
 import { chosen, say } from '../../words/words.svelte';
 import type { Reported } from './reported.svelte';
+import { stepOf, type Step } from './steps';
 import { lacksPlace } from './whereabouts';
 
 // The receipt asks one question at a time, first what decides where helpers go.
 
 export type Question = NonNullable<Category['asks']>[number];
-
-/** A question of the receipt. Those of the category are named by their id in the rules. */
-export type Step = 'where' | 'seen' | 'heading' | 'travel' | `ask.${string}` | 'words' | 'phone';
 
 /** What is opened from the receipt's list of other things. */
 const errands = ['more', 'found', 'fine', 'mistake', 'photo', 'ring', 'called', 'move', 'cancel', 'address'] as const;
@@ -23,11 +21,6 @@ const [soughtQuestion, travelQuestion] = ['person', 'walks'];
 
 /** Whether this is the shipped question for vehicle, colour and way, of which the buttons have left only the vehicle's looks. */
 export const asksLooksOnly = (r: Reported, q: Question): boolean => q.name[chosen.language] === say('receipt.vehicle.shipped') && Boolean(r.way.travel);
-
-export const stepOf = (question: string): Step => `ask.${question}`;
-
-/** The questions that the form of a report has answered. */
-export const answeredBy = (body: Partial<RaiseBody>): Step[] => [...Object.keys(body.answers ?? {}).map(stepOf), ...(body.note ? ['words' as const] : [])];
 
 /** The category's questions that the reporter may answer here. A kiosk does not change what she has answered on her phone. */
 export function questionsOf(r: Reported): Question[] {

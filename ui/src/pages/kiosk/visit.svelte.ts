@@ -7,7 +7,7 @@ import { forgetDrafts, saveDraft } from '../../lib/outbox/draft.svelte';
 import { newID } from '../../lib/browser/ids';
 import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 import { dangerNote } from '../../lib/talk/redbutton';
-import { answeredBy, type Step } from './asking';
+import { answeredBy, type Step } from './steps';
 import type { Front } from './doors';
 import { ease } from './ease.svelte';
 import { isSettled, secondOf, wakesVillage, type Second } from './press';
