@@ -6,7 +6,7 @@ import { press, sayWhere, select } from './desk.js';
 import { raise } from './front.js';
 import { message, openMessages } from './messages.js';
 import { more } from './phone.js';
-import { skipTo } from './receipt.js';
+import { skipTo, stayAt } from './receipt.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
@@ -82,6 +82,7 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'kiosk-taken');
 
     // The mother rings the post.
+    await stayAt(kiosk);
     await li.getByRole('button', { name: /^接警/ }).click();
     const call = li.getByRole('dialog');
     await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
@@ -98,6 +99,7 @@ inSmallCounty((seats) => {
     await detail(li).getByRole('heading', { name: /疑似拐骗/ }).waitFor();
 
     // A searcher takes a stranger for her.
+    await stayAt(kiosk);
     await touch(zhou, '看到了');
     await touch(zhou.getByRole('dialog'), '发送');
     await reads(zhang, /最后看到/);
@@ -108,6 +110,7 @@ inSmallCounty((seats) => {
     await message(li, '已划掉，不算数').waitFor();
 
     // Another calls for support. The officer is on his way, but counts as her help only once he says so.
+    await stayAt(kiosk);
     await wang.getByRole('button', { name: /^出发/ }).click();
     await lin.getByRole('button', { name: /需要支援/ }).focus();
     await lin.keyboard.down('Enter');
@@ -124,6 +127,7 @@ inSmallCounty((seats) => {
     await gone(li.getByRole('alert').filter({ hasText: '林晓 请求支援' }));
 
     // He finds her.
+    await stayAt(kiosk);
     await shot(wang, 'officer');
     await more(wang, '找到了');
     await touch(wang, '是，找到了');
@@ -132,6 +136,7 @@ inSmallCounty((seats) => {
     await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
     await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
     await li.getByRole('dialog').getByRole('button', { name: /^确认，结束搜寻/ }).click();
+    await stayAt(kiosk);
     await status(li, '已办结');
     assert.ok(await inSight(detail(li).getByText(/^已找到，平安/).first()), 'the outcome comes first');
     for (const phone of [...villagers, wang]) {
@@ -185,8 +190,8 @@ inSmallCounty((seats) => {
     const events = `/v1/incidents/${incident}/events`;
     await lin.post(events, { kind: 'accepted' });
     await colleague.post(events, { kind: 'sectors_drawn', outlines: [sectorOutline(4)] });
-    const { team } = await colleague.get(`/v1/incidents/${incident}`);
-    await lin.post(events, { kind: 'sector_marked', sector: team.sectors[0].id, step: 'taken' });
+    const sector = await until(async () => (await colleague.get(`/v1/incidents/${incident}`)).team?.sectors?.[0]);
+    await lin.post(events, { kind: 'sector_marked', sector: sector.id, step: 'taken' });
     await lin.post(events, { kind: 'support_requested', place: north(0.5) });
     const desk = await seats.desk('township-qi');
     await select(desk, /林晓 请求支援/);

@@ -5,7 +5,7 @@ import { device, open } from './chromium.js';
 import { send } from './desk.js';
 import { beFirst, enrolPhone, invite, phone, setPassword } from './enrol.js';
 import { raise } from './front.js';
-import { more, numberAndPIN } from './receipt.js';
+import { more, numberAndPIN, stayAt } from './receipt.js';
 import { atLastVillage, OwnCounty } from './own.js';
 import { shot } from './shots.js';
 
@@ -74,6 +74,7 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await send(dispatch, '王强');
   await officer.waitForFunction(() => document.documentElement.dataset.tone === 'assigned');
   await shot(dispatch, 'sent');
+  await stayAt(kiosk);
 
   // Once her phone has its offline copy, all stations except her own village's fail, including the one that served her page.
   await volunteer.waitForFunction(() => navigator.serviceWorker.controller);
@@ -82,6 +83,7 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await volunteer.reload();
   await atLastVillage(volunteer);
   await shot(volunteer, 'post-dead');
+  await stayAt(kiosk);
   await dispatch.keyboard.press(':');
   await dispatch.keyboard.type('D wq');
   await dispatch.getByText(/查不到谁能去.*打电话/).waitFor();

@@ -13,6 +13,12 @@ const skip = (page) => button(page, /^(跳过|没看清|都不是)$/);
 /** Waits until a station has the alarm. */
 export const isSent = (page) => receipt(page).getByRole('heading', { name: sent }).waitFor();
 
+/**
+ * Shows a kiosk that the reporter is still there. After two minutes without a touch it locks her receipt, and a busy machine can
+ * spend that long on the other pages of a test.
+ */
+export const stayAt = (kiosk) => kiosk.keyboard.press('Shift');
+
 /** Skips questions until the one that matches title is asked. */
 export async function skipTo(page, title) {
   while (!new RegExp(title).test(await asked(page).innerText())) await skip(page).click();
