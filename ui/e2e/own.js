@@ -11,7 +11,7 @@ import { promisify } from 'node:util';
 import { domain } from './chromium.js';
 import { agree, choosePassword, password } from './enrol.js';
 import { claimPorts, kioskGap, meshGap } from './ports.js';
-import { patience } from './until.js';
+import { patience, until } from './until.js';
 
 const hive = fileURLToPath(new URL('../../bin/hive', import.meta.url));
 const call = promisify(execFile);
@@ -131,8 +131,9 @@ export class OwnCounty {
   async invitation(station, name) {
     const api = (path) => this.#api(this.stations[0], path);
     this.#token ??= this.#post(api('/v1/session'), { login: 'yu', password }).then((a) => a.token);
-    const { people } = await (await fetch(api('/v1/people'), { headers: { Authorization: `Bearer ${await this.#token}` } })).json();
-    return this.#invite(station, people.find((p) => p.name === name).id);
+    const headers = { Authorization: `Bearer ${await this.#token}` };
+    const person = await until(async () => (await (await fetch(api('/v1/people'), { headers })).json()).people.find((p) => p.name === name));
+    return this.#invite(station, person.id);
   }
 
   async #invite(station, person) {

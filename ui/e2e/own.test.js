@@ -8,6 +8,7 @@ import { raise } from './front.js';
 import { more, numberAndPIN, stayAt } from './receipt.js';
 import { atLastVillage, OwnCounty } from './own.js';
 import { shot } from './shots.js';
+import { until } from './until.js';
 
 const desk = { viewport: { width: 1440, height: 900 } };
 /** 徐芳's position, between the two villages. */
@@ -94,7 +95,7 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   await own.getByRole('button', { name: /^知道了/ }).click();
   await raise(own, 'fire');
   await volunteer.getByRole('alertdialog', { name: /着火了/ }).waitFor();
-  assert.ok((await tones(volunteer)) > before, 'it sounds');
+  await until(async () => (await tones(volunteer)) > before); // it sounds
 
   // The first kiosk's visit goes on at that station. The second checks a PIN without any post.
   await atLastVillage(kiosk);

@@ -26,7 +26,12 @@ inSmallCounty((seats) => {
   const one = (id) => li.get(`/v1/incidents/${id}`);
   const ringing = async () => (await li.get('/v1/incidents?limit=100')).incidents.filter((i) => i.alarm.open);
   const raised = (category) => until(async () => (await ringing()).find((i) => i.category === category));
-  const end = (i) => li.post(`/v1/incidents/${i.id}/events`, { kind: 'stood_down', reason: '测试完毕' });
+
+  /** Stands an alarm down, and waits until it is no longer listed: the next step would take it for its own. */
+  async function end({ id }) {
+    await li.post(`/v1/incidents/${id}/events`, { kind: 'stood_down', reason: '测试完毕' });
+    await until(async () => (await ringing()).every((i) => i.id !== id));
+  }
 
   async function press() {
     await red().hover();
@@ -73,8 +78,8 @@ inSmallCounty((seats) => {
     await kiosk.reload();
     await Promise.all([reads(/民警.*答应去，还没出发/), reads(/(林晓|1 位村民)答应去/)]);
     assert.equal(await question().count(), 0);
-    assert.deepEqual((await ringing()).map((i) => i.category).sort(), ['emergency', 'panic']);
     const ill = await raised('emergency');
+    assert.deepEqual((await ringing()).map((i) => i.category).sort(), ['emergency', 'panic']);
     assert.equal(ill.of, panic.id);
     assert.deepEqual((await li.get('/v1/similar')).similar, {});
     const toVillage = JSON.stringify(await (await seats.county.as('vol-lin')).get('/v1/incidents'));
@@ -148,7 +153,7 @@ inSmallCounty((seats) => {
     await shot(kiosk, 'red-fire');
     await more(kiosk, '报错了', '是，报错了');
     await kiosk.getByText('报给民警的这条还在。').waitFor();
-    assert.equal((await one(fire.id)).cancel_reason, 'mistake');
+    assert.equal(await until(async () => (await one(fire.id)).cancel_reason), 'mistake');
     assert.equal((await one(panic.id)).cancel_asked, undefined);
   });
 

@@ -56,7 +56,12 @@ async function look(p, name) {
   await shot(p, name);
 }
 
+const rulesAtBox = async () => (await (await fetch(new URL('/v1/rules/text', county.kiosk('xinzhuang')))).json()).version;
+
+/** Changes the rules at the post, and waits until the village's box has them. */
 async function changeRules(from, to) {
+  const old = await rulesAtBox();
+  assert.ok(Number.isInteger(old), 'the box tells the version of its rules');
   const admin = await county.as();
   const { text } = await admin.post('/v1/rules/form', {});
   assert.match(text, from);
@@ -67,6 +72,7 @@ async function changeRules(from, to) {
     if (!confirm) throw e;
     return save({ confirm });
   });
+  await until(async () => (await rulesAtBox()) > old);
 }
 
 before(async () => {
@@ -102,7 +108,7 @@ test('a resident reports a leak, and the grid worker settles it alone', { timeou
     await button(worker, /^说和了/).click();
     await worker.getByText('已经办好了').waitFor();
   });
-  const [leak] = (await li.get('/v1/incidents?category=dispute')).incidents;
+  const leak = await until(async () => (await li.get('/v1/incidents?category=dispute')).incidents.find((i) => i.status === 'resolved'));
   assert.deepEqual([leak.status, leak.claimed, leak.steps.map((s) => s.step), leak.handlers.length], ['resolved', 'agreed', ['hear'], 1]);
   await back(worker);
   await ren.context().close();
@@ -255,6 +261,8 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
     });
     await worker.getByText(/等供电所答复/).waitFor();
     await back(worker);
+    // Her phone is at the box, and the company replies at the post.
+    await until(async () => (await li.get(`/v1/incidents/${id}`)).timeline?.some((l) => l.kind === 'referred'));
     await shi.post(`/v1/incidents/${id}/events`, { kind: 'replied', department: 'power', ...reply });
     return id;
   }
