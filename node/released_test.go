@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -23,7 +24,7 @@ import (
 
 // releases names the release of each format. Its folder in testdata has a county that it stored (the demo, with some
 // incidents and changed rules), and what it showed of that county.
-var releases = map[int]string{1: "63f5deb", 13: "ca5fc7b", 14: "4c14abdd"}
+var releases = map[int]string{1: "63f5deb", 13: "ca5fc7b", 14: "4c14abdd", 15: "580d9631"}
 
 // shownByRelease is what a release showed a dispatcher and an admin.
 type shownByRelease struct {
@@ -38,6 +39,23 @@ type shownByRelease struct {
 		Roles          []string
 	}
 	History []struct{ ID, Category, Status, Outcome, Said string }
+
+	// From format 15 on.
+	PINs     []struct{ Incident, PIN string } // of reports at the kiosk of xinzhuang
+	Warnings []rollFacts
+}
+
+type rollFacts struct {
+	Warning struct {
+		ID, State string
+		Terms     alerts.WarningTerms
+		Tally     struct{ Answered int }
+	}
+	Total struct {
+		ToMove   int `json:"to_move"`
+		Moved    int
+		NeedHelp int `json:"need_help"`
+	}
 }
 
 type incidentFacts struct {
@@ -78,6 +96,8 @@ func TestACountyOfAReleaseOpensWhole(t *testing.T) {
 
 				m.showsIncidents(want)
 				m.showsPeopleAndHistory(want)
+				m.showsWarnings(want)
+				m.takesPINs(want)
 				if r := m.nodes[works].Rules(); r.Calls != 4 {
 					t.Errorf("the tables that the county set are not in force: %d calls", r.Calls)
 				}
@@ -131,6 +151,28 @@ func (m *mesh) showsPeopleAndHistory(want shownByRelease) {
 	for _, was := range want.History {
 		if !slices.Contains(history.History, was) {
 			m.t.Errorf("%+v is not in the history %+v", was, history.History)
+		}
+	}
+}
+
+func (m *mesh) showsWarnings(want shownByRelease) {
+	m.t.Helper()
+	for _, was := range want.Warnings {
+		var now rollFacts
+		m.readAtPost("disp-li", "/v1/warnings/"+was.Warning.ID+"/roll", &now)
+		if !reflect.DeepEqual(now, was) {
+			m.t.Errorf("the warning %+v was %+v", now, was)
+		}
+	}
+}
+
+// takesPINs checks that the receipts which the release gave out still open their reports.
+func (m *mesh) takesPINs(want shownByRelease) {
+	m.t.Helper()
+	for _, was := range want.PINs {
+		visitor := m.signIn(xinzhuang, map[string]any{"kiosk": true, "visit": strings.Repeat("v", 32)})
+		if status, out := m.call(xinzhuang, "POST", "/v1/incidents/"+was.Incident+"/unlock", visitor, map[string]any{"pin": was.PIN}); status != http.StatusOK {
+			m.t.Errorf("%+v is refused: %d %v", was, status, out)
 		}
 	}
 }
