@@ -75,6 +75,7 @@ const (
 	// FormatWarnings introduced warnings to chosen villages.
 	FormatWarnings = 15
 
-	// FormatCurrent is the version that this program announces.
-	FormatCurrent = 15
+	// FormatCurrent is the version that this program announces. Versions up to 15 are released, and nothing is added to them.
+	// What is new gets a constant of its own above, with this value. It never waits for FormatCurrent, which moves on.
+	FormatCurrent = 16
 )

@@ -16,7 +16,7 @@ recommends:
   - unattended-upgrades   # Debian's security updates
 deb:
   fields:
-    Hive-Format: "15"   # alerts.FormatCurrent
+    Hive-Format: "16"   # alerts.FormatCurrent
 contents:
   - {src: "${BUILT}/hive", dst: /usr/bin/hive, file_info: {mode: 0755}, expand: true}
   - {src: "${BUILT}/hive.1.gz", dst: /usr/share/man/man1/hive.1.gz, file_info: {mode: 0644}, expand: true}
