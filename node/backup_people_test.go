@@ -14,7 +14,6 @@ import (
 	"hivemesh/configs"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county/people"
-	"hivemesh/node/release"
 )
 
 const erasedName = "龘要抹去"
@@ -123,11 +122,7 @@ func TestARestoredStationRepeatsNothingThatTheCountyKnows(t *testing.T) {
 func TestSealsMergesAndRulesAreRestoredBesideAnOlderStation(t *testing.T) {
 	for _, gone := range []bool{false, true} {
 		t.Run(fmt.Sprint("others gone=", gone), func(t *testing.T) {
-			inFleet(t, func(f *fleet) {
-				f.states[works] = release.State{Version: "1.0", From: "0.9", FromFormat: alerts.FormatCurrent - 1}
-				f.answer(works, release.Trial, "")
-				f.asleep[works] = true
-			}, func(f *fleet) { restoreBesideAnOlderStation(f.mesh, gone) })
+			inFleet(t, func(f *fleet) { f.makeOlder(older{works: alerts.FormatCurrent - 1}) }, func(f *fleet) { restoreBesideAnOlderStation(f.mesh, gone) })
 		})
 	}
 }

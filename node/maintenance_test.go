@@ -18,7 +18,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/notifiers/modem/modemsim"
-	"hivemesh/node/release"
 )
 
 var boxPath = "/v1/stations/" + xinzhuang
@@ -133,13 +132,9 @@ func TestAnAdminLooksIntoABoxBehindNAT(t *testing.T) {
 }
 
 func TestNobodyLooksIntoABoxWhileAStationIsOlder(t *testing.T) {
-	inFleet(t, func(f *fleet) {
-		f.states[works] = release.State{Version: "1.0", From: "0.9", FromFormat: alerts.FormatGrids - 1}
-		f.answer(works, release.Trial, "")
-		f.asleep[works] = true
-	}, func(f *fleet) {
-		if code, text := f.ask(post, "admin-yu", boxPath+"/status"); code != http.StatusConflict || !strings.Contains(text, works) {
-			f.t.Errorf("%d %s", code, text)
+	inOlderCounty(t, []string{post, xinzhuang, works}, older{works: alerts.FormatGrids - 1}, func(m *mesh) {
+		if code, text := m.ask(post, "admin-yu", boxPath+"/status"); code != http.StatusConflict || !strings.Contains(text, works) {
+			m.t.Errorf("%d %s", code, text)
 		}
 	})
 }

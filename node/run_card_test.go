@@ -7,7 +7,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/release"
 )
 
 // villagersAnswer lets as many accept as an abduction or a search wants.
@@ -55,19 +54,15 @@ func TestTheRunCardRingsALockedPhoneOutsideTheRing(t *testing.T) {
 }
 
 func TestTheRunCardKeepsToTheLimitsOfAnOlderStation(t *testing.T) {
-	inFleet(t, func(f *fleet) {
-		f.states[works] = release.State{Version: "1.0", From: "0.9", FromFormat: alerts.FormatRunCard - 1}
-		f.answer(works, release.Trial, "")
-		f.asleep[works] = true
-	}, func(f *fleet) {
-		search, _, _ := f.raise(xinzhuang, scene("missing", xinzhuang, "orange"))
-		id, _, _ := f.raise(xinzhuang, scene("abduction", xinzhuang, "red"))
-		f.villagersAnswer(alerts.IncidentID(id))
+	inOlderCounty(t, allStations, older{works: alerts.FormatRunCard - 1}, func(m *mesh) {
+		search, _, _ := m.raise(xinzhuang, scene("missing", xinzhuang, "orange"))
+		id, _, _ := m.raise(xinzhuang, scene("abduction", xinzhuang, "red"))
+		m.villagersAnswer(alerts.IncidentID(id))
 		now := func(id string) *alerts.Incident {
-			i, _ := f.nodes[xinzhuang].Incident(alerts.IncidentID(id))
+			i, _ := m.nodes[xinzhuang].Incident(alerts.IncidentID(id))
 			return i
 		}
-		f.eventually(10*time.Second, "two officers are called", func() bool { return len(now(id).Waves) == 3 })
+		m.eventually(10*time.Second, "two officers are called", func() bool { return len(now(id).Waves) == 3 })
 		time.Sleep(2 * time.Minute)
 		several := slices.ContainsFunc(now(id).Waves, func(w alerts.Wave) bool { return len(w.To) > 1 })
 		if several || len(now(id).Escalations) > 0 || len(now(search).Waves) > 1 {

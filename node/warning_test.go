@@ -18,7 +18,6 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/notify/phrases"
 	"hivemesh/node/notifiers/speaker"
-	"hivemesh/node/release"
 )
 
 // warningAs asks a route of warnings, checks the status, and returns the answer.
@@ -190,18 +189,14 @@ func TestTheLoudspeakerSaysARedWarningButNoDrill(t *testing.T) {
 }
 
 func TestAnOlderStationHoldsWarningsUpAndIsNamed(t *testing.T) {
-	inFleet(t, func(f *fleet) {
-		f.states[works] = release.State{Version: "1.0", From: "0.9", FromFormat: alerts.FormatWarnings - 1}
-		f.answer(works, release.Trial, "")
-		f.asleep[works] = true
-	}, func(f *fleet) {
-		rooms := f.nodes[post].warnings
-		if older := rooms.List(f.subject(post, "admin-yu")).Older; !slices.Equal(older, []alerts.StationID{alerts.StationID(works)}) {
-			f.t.Errorf("the stations page is told of %v", older)
+	inOlderCounty(t, []string{post, works}, older{works: alerts.FormatWarnings - 1}, func(m *mesh) {
+		rooms := m.nodes[post].warnings
+		if named := rooms.List(m.subject(post, "admin-yu")).Older; !slices.Equal(named, []alerts.StationID{alerts.StationID(works)}) {
+			m.t.Errorf("the stations page is told of %v", named)
 		}
-		_, err := rooms.Send(f.t.Context(), f.subject(post, "disp-li"), f.floodDraft(post, "disp-li", "red"))
+		_, err := rooms.Send(m.t.Context(), m.subject(post, "disp-li"), m.floodDraft(post, "disp-li", "red"))
 		if err == nil || !strings.Contains(err.Error(), "曹家务家具厂站") {
-			f.t.Errorf("the desk is told: %v", err)
+			m.t.Errorf("the desk is told: %v", err)
 		}
 	})
 }
