@@ -106,6 +106,7 @@ func (o *loggedOffice) send(method, path, token, contentType, body string) []byt
 }
 
 func TestTheLogOfAccess(t *testing.T) {
+	longTier(t)
 	inOwnCounty(t, []string{post, caojiawu, xinzhuang}, func(m *mesh) {
 		o := &loggedOffice{mesh: m}
 		m.stop(post)

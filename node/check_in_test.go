@@ -123,6 +123,7 @@ func TestBothSidesOfASplitCallOnceForAMissedCheckIn(t *testing.T) {
 }
 
 func TestACheckInTimerKeepsItsTimeThroughRestarts(t *testing.T) {
+	longTier(t)
 	for name, cut := range map[string]bool{"of all stations": false, "of a box that alone has it": true} {
 		t.Run(name, func(t *testing.T) {
 			inSmallCounty(t, votersAndBox, func(m *mesh) {

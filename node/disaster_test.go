@@ -11,6 +11,7 @@ import (
 // After an earthquake 1,500 alarms are open. Their makers can take the next step at once, and newly connected devices
 // get all of them.
 func TestMoreAlarmsThanAQueueHolds(t *testing.T) {
+	longTier(t)
 	const open = 1500 // more than a socket's queue holds
 	hands := []string{"leader-zhang", "grid-zhou", "inf-he", "vol-lin", "vol-gao", "cadre-tian", "villager-ren", "grid-wu"}
 	inSmallCounty(t, threeVoters, func(m *mesh) {

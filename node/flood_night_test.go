@@ -170,6 +170,7 @@ func must[T any](v T, err error) T {
 }
 
 func TestTheFloodNight(t *testing.T) {
+	longTier(t)
 	inVirtualTime(t, func(t *testing.T) {
 		f := newFloodNight(t)
 		defer f.end()

@@ -165,6 +165,7 @@ func hears(t *testing.T, phones *siptest.Phones, want string) {
 }
 
 func TestTelephonesHearTheLineAndAnswerIt(t *testing.T) {
+	longTier(t)
 	t.Parallel()
 	const gao, wang, sun, ren, stranger = "13811110001", "13811110002", "13811110003", "03166600001", "17011110000"
 	const password = "s3cret-of-the-line"

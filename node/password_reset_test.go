@@ -11,6 +11,7 @@ import (
 )
 
 func TestRootResetsAnAdminsPassword(t *testing.T) {
+	longTier(t)
 	inOwnCounty(t, []string{post, caojiawu, xinzhuang}, func(m *mesh) {
 		const fresh = "河边的第七棵老柳树发芽了"
 		reset := func(at, who, refusal string) api.EnrolRequest {

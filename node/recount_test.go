@@ -41,6 +41,7 @@ func (m *mesh) auditFindsNothing(stations ...string) {
 
 // The audit once compared the columns of an export only, so whoever deleted his reading from the file left the auditor's list unnoticed.
 func TestTheAuditCoversAllThatTheHistoryShows(t *testing.T) {
+	longTier(t)
 	withHistory(t, threeVoters, nil, func(m *mesh) {
 		t := m.t
 		alert := scene("domestic_violence", "xinzhuang", "sealed")

@@ -21,6 +21,7 @@ func (m *mesh) villagersAnswer(in alerts.IncidentID) {
 
 // Three quick villagers once silenced an alarm, and the officer outside its ring was never rung.
 func TestTheRunCardRingsALockedPhoneOutsideTheRing(t *testing.T) {
+	longTier(t)
 	for category, c := range map[string]struct {
 		who       alerts.PersonID
 		home      string

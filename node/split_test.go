@@ -10,6 +10,7 @@ import (
 // After a partition that outlasts everything a station remembers of others for an hour at most, the county heals without
 // help. Excluded from the race detector's run because of its length.
 func TestALongSplitHealsByItself(t *testing.T) {
+	longTier(t)
 	inSmallCounty(t, votersAndBox, func(m *mesh) {
 		m.net.Split([]string{post, xinzhuang}, []string{caojiawu, zhangyong})
 		a, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "west"))

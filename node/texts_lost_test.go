@@ -38,6 +38,7 @@ func (m *mesh) deskCallsBack(id string) bool {
 
 // A box has written an event and not its words, and nobody sends it again. Posts once said for ever that the words would come.
 func TestWordsThatNoStationHasAreCalledLost(t *testing.T) {
+	longTier(t)
 	for _, category := range []string{"fire", "domestic_violence"} {
 		t.Run(category, func(t *testing.T) {
 			inSmallCounty(t, threeVoters, func(m *mesh) {

@@ -13,6 +13,9 @@ import (
 // After a day's partition memberlist alone would never merge the two sides, since it forgets dead members after a
 // minute. Not run with the race detector, because it takes long.
 func TestSplitOfADayHealsByItself(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	synctest.Test(t, func(t *testing.T) {
 		m := newMesh(t)
 		defer m.stopAll()

@@ -12,6 +12,9 @@ import (
 
 // The cut outlasts the repetitions of the news, and is too short for anybody to show as down.
 func TestListsAreExchangedOnlyWhenNewsWasMissed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	for size, within := range map[int]time.Duration{5: 80 * time.Second, 34: 140 * time.Second} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			t.Parallel()

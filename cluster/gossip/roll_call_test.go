@@ -161,6 +161,9 @@ func TestLostPacketsShowNobodyAsDown(t *testing.T) {
 }
 
 func TestANetworkWithoutUDP(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	onBothLinks(t, func(t *testing.T, m *mesh, mixed bool) {
 		m.noUDP = true
 		m.county(5, reached(gossip.ReachDirect, mixed))

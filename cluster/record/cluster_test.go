@@ -90,9 +90,6 @@ func newTestCluster(t testing.TB, founders []alerts.StationID, others ...alerts.
 // are cheap.
 func newTestClusterOn(t testing.TB, links Profile, founders []alerts.StationID, others ...alerts.StationID) *testCluster {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("whole counties take minutes")
-	}
 	a, err := trust.NewAuthority("yongqing", t.TempDir())
 	if err != nil {
 		t.Fatal(err)

@@ -16,6 +16,9 @@ import (
 // A leader with a longer lease than its followers' timeouts is deposed between its look at raft's state and its
 // proposal. On raft's fast path for heartbeats, about one round in three forks the record.
 func TestADeposedLeaderDoesNotWriteInItsSuccessorsTerm(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	for round := range 30 {
 		t.Run(strconv.Itoa(round), func(t *testing.T) {
 			t.Parallel()

@@ -76,6 +76,9 @@ func (c *testCluster) forged(upon Head, by alerts.StationID, n int) *appendEntri
 // signed heads. The follower's copy is correct again within a minute after it can reach a voter, also if the liar is
 // gone by then, and it never halts.
 func TestForgedEntriesFromSourceAreDropped(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	nonsense := [][]byte{[]byte("nonsense")}
 	for name, next := range map[string]func(c *testCluster, upon Head) func(o openRequest, n int) *appendEntries{
 		"a record of its own": func(c *testCluster, upon Head) func(openRequest, int) *appendEntries {

@@ -11,6 +11,9 @@ import (
 const exportPassphrase = "correct horse"
 
 func TestLockedExport(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	a, err := NewAuthority("yongqing", t.TempDir())
 	if err != nil {
 		t.Fatal(err)

@@ -68,6 +68,9 @@ func TestExpelAndRotateOnARunningCounty(t *testing.T) {
 }
 
 func TestTheAuthorityCanBeMoved(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	t.Parallel()
 	home, other := t.TempDir(), t.TempDir()
 	if _, err := hive(t, "init", "--dir", home, "--station", "xinzhuang", "--mesh", "127.0.0.1:9081"); err != nil {

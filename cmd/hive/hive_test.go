@@ -188,13 +188,19 @@ func TestChineseTakesTwoColumns(t *testing.T) {
 	}
 }
 
-// freePorts claims a block of ports for the demo county until the test ends, and returns the first. Stations bind their
+// freePorts is claimPorts for the long tier, which has all counties of real sockets but one.
+func freePorts(t testing.TB) int {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
+	return claimPorts(t)
+}
+
+// claimPorts claims a block of ports for the demo county until the test ends, and returns the first. Stations bind their
 // ports later, and again after a restart, so that a port that is free may still be another test's: the claim is a listener
 // on the block's tenth port. The blocks are those of the browser tests, ui/e2e/ports.js.
-func freePorts(t testing.TB) int {
-	if testing.Short() {
-		t.Skip("counties of real processes take minutes")
-	}
+func claimPorts(t testing.TB) int {
 	t.Helper()
 	at := func(n int) string { return fmt.Sprintf("127.0.0.1:%d", n) }
 	for block := range 300 {
@@ -220,7 +226,7 @@ func freePorts(t testing.TB) int {
 // survive, and not disturb the second.
 func TestReplayXinzhuangTwice(t *testing.T) {
 	t.Parallel()
-	port, dir := freePorts(t), t.TempDir()
+	port, dir := claimPorts(t), t.TempDir()
 	url := fmt.Sprintf("http://127.0.0.1:%d", port)
 	for round := range 2 {
 		ctx, stop := context.WithCancel(t.Context())

@@ -22,6 +22,9 @@ import (
 const released = "63f5deb"
 
 func TestBesideTheFirstRelease(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	program := buildReleased(t)
 	t.Run("a county is upgraded station by station", func(t *testing.T) { upgradeStationByStation(t, program) })
 	t.Run("a killed station goes back", func(t *testing.T) { killAndGoBack(t, program) })

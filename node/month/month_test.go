@@ -89,6 +89,9 @@ func (p played) log(t *testing.T) {
 // A month with one incident of each course. The clocks are advanced together while nobody acts, so this also tests that
 // stations ask their peers for the time again, not only at first contact.
 func TestEachCourse(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	play(t, shipped(t).OnePerCourse(), 0).log(t)
 }
 

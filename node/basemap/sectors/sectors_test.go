@@ -49,6 +49,9 @@ func checkCover(t *testing.T, r *rand.Rand, middle spot, d Division, kept []aler
 
 // A search is divided, and divided anew around a sighting while some of its sectors are being searched.
 func TestSectorsFitTogether(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	demo := demoMap(t)
 	for seed := range uint64(24) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

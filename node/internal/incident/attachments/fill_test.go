@@ -151,6 +151,9 @@ func (s *story) agrees(in alerts.IncidentID) error {
 // Long incidents are filled and checked by what has changed. That gives what working all of it out gives, with texts that are
 // late, lost, deleted or erased, with repetitions, merges and corrections, at a post and at boxes that may hold more or less.
 func TestLongIncidentsAreFilledAsShortOnes(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	for seed := range uint64(6) {
 		atStation(t, []alerts.StationID{roomtest.Post, roomtest.Box, roomtest.OtherBox}[seed%3], func(p post) {
 			p.cluster.OnPending = func(e alerts.Event) { p.view.MarkDirty(e.Cell, e.Incident, e.Priority()) }

@@ -179,6 +179,9 @@ func decisions(t *testing.T, seed uint64, stepsOf func(*Scheduler) []func()) (ma
 }
 
 func TestNapsChangeNoDecisionAndDelayNone(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	kinds := map[string]bool{}
 	for seed := range uint64(8) {
 		want := decisions(t, seed, plainSteps)
