@@ -243,7 +243,7 @@ type rooms struct {
 	*presence.Tracker
 	*attachments.Store
 	*submit.Door
-	*mapstore.Maps
+	*mapstore.Library
 	*readlog.Log
 	*admin.Office
 	*tokens.Signer

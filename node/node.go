@@ -83,7 +83,7 @@ type Node struct {
 	attachments *attachments.Store
 	door        *submit.Door
 	intake      intake.Intake
-	maps        *mapstore.Maps
+	maps        *mapstore.Library
 	phrases     *phrases.Library
 	rollout     *rollout.Upgrader
 	reads       *readlog.Log

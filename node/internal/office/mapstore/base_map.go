@@ -30,7 +30,7 @@ const (
 // refetch is the wait before a map that no reachable station has is requested again.
 var refetch = retry.Backoff{First: 2 * time.Second, Longest: 5 * time.Minute}
 
-func (m *Maps) run(ctx context.Context) {
+func (m *Library) run(ctx context.Context) {
 	for {
 		wait := m.ensureMap(ctx)
 		select {
@@ -43,7 +43,7 @@ func (m *Maps) run(ctx context.Context) {
 }
 
 // DirectoryChanged wakes run after a possible change of the directory. It never blocks.
-func (m *Maps) DirectoryChanged() {
+func (m *Library) DirectoryChanged() {
 	now, _ := m.peer.Directory().BaseMap()
 	m.mu.Lock()
 	if m.stopFetch != nil && m.fetching != now.SHA256 {
@@ -54,20 +54,20 @@ func (m *Maps) DirectoryChanged() {
 }
 
 // MemberChanged retries the fetch if the member announces the missing map.
-func (m *Maps) MemberChanged(who gossip.Member) {
+func (m *Library) MemberChanged(who gossip.Member) {
 	if lacks := m.lacking.Load(); lacks != nil && who.Alive && cluster.AdvertisesMap(who, lacks.SHA256) && m.lacking.CompareAndSwap(lacks, nil) {
 		signal(m.wake)
 	}
 }
 
 // ReportDamage schedules a check after another station received a damaged piece.
-func (m *Maps) ReportDamage() {
+func (m *Library) ReportDamage() {
 	m.damageReported.Store(true)
 	signal(m.wake)
 }
 
 // ensureMap fetches or verifies the current map and returns when to call it again.
-func (m *Maps) ensureMap(ctx context.Context) time.Duration {
+func (m *Library) ensureMap(ctx context.Context) time.Duration {
 	now, is := m.peer.Directory().BaseMap()
 	whole := is && m.peer.Maps().Has(now.SHA256)
 	if !is || whole {
@@ -100,7 +100,7 @@ func (m *Maps) ensureMap(ctx context.Context) time.Duration {
 
 // mapInPlace deletes other maps and announces the present one to screens and stations if it changed. A zero hash
 // means no map.
-func (m *Maps) mapInPlace(now alerts.MapVersion) {
+func (m *Library) mapInPlace(now alerts.MapVersion) {
 	h := now.SHA256
 	m.fault.Store(nil)
 	m.sweep()
@@ -115,7 +115,7 @@ func (m *Maps) mapInPlace(now alerts.MapVersion) {
 
 // sweep deletes all maps but the one in force, the one that screens draw until that has arrived, those that admins
 // preview, and the previous one, which gives way on a disk that is nearly full.
-func (m *Maps) sweep() {
+func (m *Library) sweep() {
 	d := m.peer.Directory()
 	now, _ := d.BaseMap()
 	keep := append(m.previewed(), now.SHA256)
@@ -130,7 +130,7 @@ func (m *Maps) sweep() {
 	}
 }
 
-func (m *Maps) fetch(ctx context.Context, s alerts.MapSet) (int, error) {
+func (m *Library) fetch(ctx context.Context, s alerts.MapSet) (int, error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
 	m.mu.Lock()
@@ -148,7 +148,7 @@ func (m *Maps) fetch(ctx context.Context, s alerts.MapSet) (int, error) {
 }
 
 // retryAfter records why the fetch failed and returns the wait before the next attempt.
-func (m *Maps) retryAfter(ctx context.Context, now alerts.MapVersion, err error) time.Duration {
+func (m *Library) retryAfter(ctx context.Context, now alerts.MapVersion, err error) time.Duration {
 	if errors.Is(err, context.Canceled) {
 		m.retryWait = 0
 		if ctx.Err() == nil {
@@ -174,7 +174,7 @@ func (m *Maps) retryAfter(ctx context.Context, now alerts.MapVersion, err error)
 }
 
 // warnings says why the current map is missing.
-func (m *Maps) warnings() []alerts.Text {
+func (m *Library) warnings() []alerts.Text {
 	if text := m.fault.Load(); text != nil {
 		return []alerts.Text{*text}
 	}
@@ -182,10 +182,10 @@ func (m *Maps) warnings() []alerts.Text {
 }
 
 // OpenMap opens the file of a map that is complete here.
-func (m *Maps) OpenMap(h alerts.Hash) (*os.File, error) { return m.peer.Maps().Open(h) }
+func (m *Library) OpenMap(h alerts.Hash) (*os.File, error) { return m.peer.Maps().Open(h) }
 
 // BaseMap describes the map in force; nil: the county has none.
-func (m *Maps) BaseMap() *api.MapView {
+func (m *Library) BaseMap() *api.MapView {
 	d := m.peer.Directory()
 	now, is := d.BaseMap()
 	if !is {
@@ -204,7 +204,7 @@ func (m *Maps) BaseMap() *api.MapView {
 	return v
 }
 
-func (m *Maps) mapView(of alerts.MapVersion) *api.MapView {
+func (m *Library) mapView(of alerts.MapVersion) *api.MapView {
 	return &api.MapView{
 		ID: of.SHA256, Title: of.Title, Credit: of.Credit, Datum: of.Datum, Type: of.Type, MinZoom: of.MinZoom, MaxZoom: of.MaxZoom, Bounds: of.Bounds,
 		Bytes: of.Bytes, Here: m.peer.Maps().Has(of.SHA256), By: of.Ref.By, At: alerts.Stamp(of.Ref.At), Version: of.Version,
@@ -213,7 +213,7 @@ func (m *Maps) mapView(of alerts.MapVersion) *api.MapView {
 }
 
 // countMapHolders counts the stations that announce the complete map.
-func (m *Maps) countMapHolders(h alerts.Hash) (count int) {
+func (m *Library) countMapHolders(h alerts.Hash) (count int) {
 	for _, who := range m.peer.Members() {
 		if cluster.AdvertisesMap(who, h) {
 			count++

@@ -35,7 +35,7 @@ type Peer interface {
 	Now() time.Time
 }
 
-// Config is what Maps is made of.
+// Config is what a Library is made of.
 type Config struct {
 	Peer    Peer
 	County  *county.County
@@ -44,8 +44,8 @@ type Config struct {
 	Monitor *monitor.Monitor
 }
 
-// Maps follows the base map that the directory names.
-type Maps struct {
+// Library follows the base map that the directory names.
+type Library struct {
 	peer   Peer
 	county *county.County
 	view   *view.View
@@ -76,8 +76,8 @@ type Maps struct {
 }
 
 // New returns a keeper that fetches nothing before Start.
-func New(cfg Config) *Maps {
-	m := &Maps{
+func New(cfg Config) *Library {
+	m := &Library{
 		peer: cfg.Peer, county: cfg.County, view: cfg.View, door: cfg.Door, log: cfg.Monitor.Log(), router: roads.NewRouter(),
 		wake: make(chan struct{}, 1), roadsWake: make(chan struct{}, 1), previews: map[alerts.PersonID]preview{},
 	}
@@ -86,7 +86,7 @@ func New(cfg Config) *Maps {
 }
 
 // Start follows the directory until Close.
-func (m *Maps) Start() {
+func (m *Library) Start() {
 	m.nextCheck = time.Now().Add(mapCheckDelay)
 	unwatch := m.view.Watch(func(c api.Change) {
 		if c.ConfigChanged {
@@ -106,7 +106,7 @@ func (m *Maps) Start() {
 }
 
 // Close ends what Start began.
-func (m *Maps) Close() error {
+func (m *Library) Close() error {
 	m.stop()
 	return nil
 }

@@ -22,7 +22,7 @@ import (
 // station is a keeper and the other stations that it fetches from. Its maps are short texts that have no roads.
 type station struct {
 	*roomtest.Cluster
-	*Maps
+	*Library
 	store *mapfile.Store
 
 	mu        sync.Mutex
@@ -35,7 +35,7 @@ func start(t *testing.T) *station {
 	c := roomtest.New(t, roomtest.Post)
 	r := lower.Open(t, c, c)
 	s := &station{Cluster: c, store: mapfile.OpenStore(disk.WithFaults(c.Faults.Faults()), c.Dir, c.Monitor.Log()), reachable: map[alerts.Hash]string{}}
-	s.Maps = New(Config{Peer: s, County: r.County, View: r.View, Door: r.Door, Monitor: c.Monitor})
+	s.Library = New(Config{Peer: s, County: r.County, View: r.View, Door: r.Door, Monitor: c.Monitor})
 	s.Start()
 	t.Cleanup(func() { _ = s.Close() })
 	return s

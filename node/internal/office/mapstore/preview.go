@@ -33,7 +33,7 @@ func (u *upload) Preview(ctx context.Context, by alerts.Subject, as api.MapSetti
 }
 
 // compare makes a map the admin's preview, against the one in force now.
-func (m *Maps) compare(ctx context.Context, by alerts.Subject, made built) api.MapPreview {
+func (m *Library) compare(ctx context.Context, by alerts.Subject, made built) api.MapPreview {
 	now, _ := m.peer.Directory().BaseMap()
 	p := preview{built: made, confirm: rand.Text(), inForce: now.Version, until: time.Now().Add(previewTime)}
 	m.mu.Lock()
@@ -46,7 +46,7 @@ func (m *Maps) compare(ctx context.Context, by alerts.Subject, made built) api.M
 
 // ConfirmMap puts an admin's preview in force. Errors are *api.Problem and those of Door.Govern. The refusal of a stale
 // preview carries a new one, so that the files need not be uploaded again.
-func (m *Maps) ConfirmMap(ctx context.Context, by alerts.Subject, confirm string) (api.Submitted, error) {
+func (m *Library) ConfirmMap(ctx context.Context, by alerts.Subject, confirm string) (api.Submitted, error) {
 	m.mu.Lock()
 	p, ok := m.previews[by.Person]
 	m.mu.Unlock()
@@ -73,7 +73,7 @@ func (m *Maps) ConfirmMap(ctx context.Context, by alerts.Subject, confirm string
 }
 
 // previewed forgets the previews that have expired, and returns the maps of the others.
-func (m *Maps) previewed() (all []alerts.Hash) {
+func (m *Library) previewed() (all []alerts.Hash) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	maps.DeleteFunc(m.previews, func(_ alerts.PersonID, p preview) bool { return time.Now().After(p.until) })

@@ -18,7 +18,7 @@ const restoreWait = 8 * time.Second
 
 // RestoreMap puts back what was in force before version inForce: the previous map, or none. Errors are *api.Problem and
 // those of Door.Govern.
-func (m *Maps) RestoreMap(ctx context.Context, by alerts.Subject, clientID string, inForce uint64) (api.Submitted, error) {
+func (m *Library) RestoreMap(ctx context.Context, by alerts.Subject, clientID string, inForce uint64) (api.Submitted, error) {
 	if !m.importing.TryLock() {
 		return api.Submitted{}, api.NewProblem(http.StatusConflict, "map_busy", "another map is being imported at this station; try again when it is finished", "")
 	}
@@ -57,7 +57,7 @@ func previous(d *alerts.Directory) alerts.MapSet {
 }
 
 // fetchPrevious gets the previous map from other stations: this one may have joined later.
-func (m *Maps) fetchPrevious(ctx context.Context, before alerts.MapSet) error {
+func (m *Library) fetchPrevious(ctx context.Context, before alerts.MapSet) error {
 	ctx, cancel := context.WithTimeout(ctx, restoreWait)
 	defer cancel()
 	_, err := m.peer.FetchMap(ctx, cluster.MapName(before))

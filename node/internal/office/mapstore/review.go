@@ -29,7 +29,7 @@ type placedStation struct {
 	at   alerts.Point
 }
 
-func (m *Maps) placed() (all []placedStation) {
+func (m *Library) placed() (all []placedStation) {
 	for _, s := range m.county.Listed() {
 		if s.Place != nil && *s.Place != (alerts.Point{}) {
 			all = append(all, placedStation{cmp.Or(s.Name, string(s.ID)), *s.Place})
@@ -46,7 +46,7 @@ func (s placedStation) from(set alerts.MapSet) float64 {
 }
 
 // checkPlace refuses a map of somewhere else.
-func (m *Maps) checkPlace(set alerts.MapSet) error {
+func (m *Library) checkPlace(set alerts.MapSet) error {
 	all := m.placed()
 	if len(all) == 0 {
 		return nil
@@ -60,7 +60,7 @@ func (m *Maps) checkPlace(set alerts.MapSet) error {
 }
 
 // review says what a map lacks, and what it would take away.
-func (m *Maps) review(ctx context.Context, made built, view *api.MapView) []alerts.Text {
+func (m *Library) review(ctx context.Context, made built, view *api.MapView) []alerts.Text {
 	out := []alerts.Text{}
 	if made.imported != nil {
 		out = append(out, made.imported.Warnings...)
@@ -88,7 +88,7 @@ func listOf(names []string) alerts.Text {
 }
 
 // reviewLayers names the layers that screens draw now, and would not any more. now may be nil.
-func (m *Maps) reviewLayers(now *api.MapView, layers []string) []alerts.Text {
+func (m *Library) reviewLayers(now *api.MapView, layers []string) []alerts.Text {
 	if now == nil {
 		return nil
 	}
@@ -112,7 +112,7 @@ func (m *Maps) reviewLayers(now *api.MapView, layers []string) []alerts.Text {
 }
 
 // reviewRoads says if travel times would be computed on no roads, or on less than half of today's. now may be nil.
-func (m *Maps) reviewRoads(ctx context.Context, now, next *api.MapView) []alerts.Text {
+func (m *Library) reviewRoads(ctx context.Context, now, next *api.MapView) []alerts.Text {
 	g, err := m.readRoads(ctx, next)
 	if errors.Is(err, roads.ErrTooMany) {
 		return []alerts.Text{{Zh: "这张图的道路太多，算不了路程，到场时间将按直线距离估算。请裁剪到本县范围",

@@ -23,7 +23,7 @@ const (
 )
 
 // Router searches routes on the base map; without a map it finds none.
-func (m *Maps) Router() *roads.Router { return m.router }
+func (m *Library) Router() *roads.Router { return m.router }
 
 // roadSource identifies a map and the territory that selects its relevant part.
 type roadSource struct {
@@ -32,7 +32,7 @@ type roadSource struct {
 }
 
 // keepRoads loads the roads of the base map for routing, until ctx ends.
-func (m *Maps) keepRoads(ctx context.Context) {
+func (m *Library) keepRoads(ctx context.Context) {
 	first := time.NewTimer(roadsDelay)
 	defer first.Stop()
 	select {
@@ -51,7 +51,7 @@ func (m *Maps) keepRoads(ctx context.Context) {
 }
 
 // updateRoads reads the roads again if the map or the territory changed.
-func (m *Maps) updateRoads(ctx context.Context) {
+func (m *Library) updateRoads(ctx context.Context) {
 	here := m.mapHere()
 	if here == nil || here.ID != m.loaded.id {
 		m.router.SetGraph(nil)
@@ -66,7 +66,7 @@ func (m *Maps) updateRoads(ctx context.Context) {
 }
 
 // mapHere returns the base map that this station has complete and screens draw, or nil.
-func (m *Maps) mapHere() *api.MapView {
+func (m *Library) mapHere() *api.MapView {
 	now := m.BaseMap()
 	if now != nil && !now.Here {
 		return now.Before
@@ -75,7 +75,7 @@ func (m *Maps) mapHere() *api.MapView {
 }
 
 // loadRoads loads a map's roads into the router; false means that it may be retried. A map without roads is valid.
-func (m *Maps) loadRoads(ctx context.Context, here *api.MapView) bool {
+func (m *Library) loadRoads(ctx context.Context, here *api.MapView) bool {
 	began := time.Now()
 	g, err := m.readRoads(ctx, here)
 	log := m.log.Named("roads")
@@ -95,7 +95,7 @@ func (m *Maps) loadRoads(ctx context.Context, here *api.MapView) bool {
 	return true
 }
 
-func (m *Maps) readRoads(ctx context.Context, here *api.MapView) (*roads.Graph, error) {
+func (m *Library) readRoads(ctx context.Context, here *api.MapView) (*roads.Graph, error) {
 	f, err := m.OpenMap(here.ID)
 	if err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (m *Maps) readRoads(ctx context.Context, here *api.MapView) (*roads.Graph, 
 }
 
 // roadArea returns the part of the map in which routes are needed: the map may cover a whole province.
-func (m *Maps) roadArea(of roads.Area) roads.Area {
+func (m *Library) roadArea(of roads.Area) roads.Area {
 	in := m.countyArea(roadMargin)
 	if in == (roads.Area{}) {
 		return of
@@ -119,7 +119,7 @@ func (m *Maps) roadArea(of roads.Area) roads.Area {
 
 // countyArea returns the rectangle around the county's areas and stations, with a margin in metres. It is zero if none of them
 // has a place.
-func (m *Maps) countyArea(margin float64) roads.Area {
+func (m *Library) countyArea(margin float64) roads.Area {
 	const degree = 111_320 // metres of latitude
 	in := roads.Area{West: 180, South: 90, East: -180, North: -90}
 	add := func(p *alerts.Point, radius float64) {

@@ -36,14 +36,14 @@ const (
 // upload implements api.MapUpload and api.MapCheck. It stores the uploaded files beside the station's maps until a map is made of
 // them.
 type upload struct {
-	keeper *Maps
+	keeper *Library
 	files  []*os.File
 	names  []string
 	tiles  bool // the file is PMTiles
 }
 
 // NewMap begins the upload of a map of about size bytes. One is taken at a time.
-func (m *Maps) NewMap(size int64) (api.MapUpload, error) {
+func (m *Library) NewMap(size int64) (api.MapUpload, error) {
 	u, err := m.newUpload(size)
 	if err != nil {
 		return nil, err
@@ -52,7 +52,7 @@ func (m *Maps) NewMap(size int64) (api.MapUpload, error) {
 }
 
 // CheckMap is NewMap for a preview.
-func (m *Maps) CheckMap(size int64) (api.MapCheck, error) {
+func (m *Library) CheckMap(size int64) (api.MapCheck, error) {
 	u, err := m.newUpload(size)
 	if err != nil {
 		return nil, err
@@ -60,7 +60,7 @@ func (m *Maps) CheckMap(size int64) (api.MapCheck, error) {
 	return u, nil
 }
 
-func (m *Maps) newUpload(size int64) (*upload, error) {
+func (m *Library) newUpload(size int64) (*upload, error) {
 	if older := m.county.OlderStations(alerts.FormatMap); len(older) > 0 {
 		return nil, &api.OlderStationsError{Stations: older}
 	}
