@@ -3,6 +3,7 @@ package main
 import (
 	"encoding/hex"
 	"go/ast"
+	"go/parser"
 	"go/token"
 	"math"
 	"math/rand/v2"
@@ -296,7 +297,11 @@ func (d declarations) named(dir, name string) []float64 {
 func (d declarations) readFolder(dir string) map[string]ast.Expr {
 	paths, _ := filepath.Glob(filepath.Join(root, dir, "*.go"))
 	values := map[string]ast.Expr{}
-	for _, f := range parse(d.t, "", slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") })) {
+	for _, path := range slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") }) {
+		f, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
+		if err != nil {
+			d.t.Fatal(err)
+		}
 		ast.Inspect(f, func(n ast.Node) bool {
 			if spec, is := n.(*ast.ValueSpec); is {
 				for k, v := range spec.Values {
