@@ -19,6 +19,9 @@ import (
 
 // A county of one station is backed up and lost. One command brings it back, and its admin signs in as before.
 func TestBackupAndRestoreCommands(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
 	folder, key, dir := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "key"), filepath.Join(t.TempDir(), "new")
 	says := func(t *testing.T, want string, args ...string) {
 		t.Helper()
