@@ -21,18 +21,18 @@ const maxNote = 1800
 var unknownCard = alerts.Card{What: "情况不明，需要核实", Do: "前往现场，先观察，再报告", Dont: "不要单独处置"}
 
 // report hands a signal to the intake. first is the event that raises its incident.
-func (k *Receiver) report(ctx context.Context, in alerts.InputSet, s signal.Signal, about subject) (_ api.InputAnswer, first alerts.Hash, _ error) {
+func (rc *Receiver) report(ctx context.Context, in alerts.InputSet, s signal.Signal, about subject) (_ api.InputAnswer, first alerts.Hash, _ error) {
 	note := noteOf(in.Settings.Name, s)
-	category := k.cfg.County.Rules().Categories[about.category]
+	category := rc.cfg.County.Rules().Categories[about.category]
 	if about.category != in.Settings.Category {
 		category.Card = unknownCard
 		note = fmt.Sprintf("（原定类别 %s 已不在规则中）", in.Settings.Category) + note
 	}
-	place, instead := s.Place, k.placeOf(in)
+	place, instead := s.Place, rc.placeOf(in)
 	if place == nil {
 		place, instead = instead, nil
 	}
-	t, err := k.cfg.Intake.Raise(ctx, k.subjectOf(in), clientID(in.ID, cmp.Or(s.ID, rand.Text())), intake.Report{
+	t, err := rc.cfg.Intake.Raise(ctx, rc.subjectOf(in), clientID(in.ID, cmp.Or(s.ID, rand.Text())), intake.Report{
 		Category: about.category, Place: place, Instead: instead, Note: note, Source: alerts.FromInput, Drill: about.drill,
 		Card: cardOf(category, s),
 	})
@@ -75,9 +75,9 @@ func cardOf(c alerts.Category, s signal.Signal) *alerts.Card {
 }
 
 // placeOf returns an input's own place. Words alone stand at the station, even if a landmark elsewhere is called the same.
-func (k *Receiver) placeOf(in alerts.InputSet) *alerts.Place {
+func (rc *Receiver) placeOf(in alerts.InputSet) *alerts.Place {
 	own := in.Settings.Place
-	if at, known := intake.StationPlace(k.cfg.County.Territory(), k.cfg.County.Self()); known && own != nil && own.Point == nil {
+	if at, known := intake.StationPlace(rc.cfg.County.Territory(), rc.cfg.County.Self()); known && own != nil && own.Point == nil {
 		at.Words = own.Words
 		return &at
 	}
@@ -92,13 +92,13 @@ func incidentID(in alerts.InputID, own string) alerts.IncidentID {
 	return submit.IncidentIDFor(in.Person(), clientID(in, own))
 }
 
-func (k *Receiver) hasRaised(in alerts.InputID, own string) bool {
-	_, known := k.cfg.View.Incident(incidentID(in, own))
-	_, archived := k.cfg.View.Archived(incidentID(in, own))
+func (rc *Receiver) hasRaised(in alerts.InputID, own string) bool {
+	_, known := rc.cfg.View.Incident(incidentID(in, own))
+	_, archived := rc.cfg.View.Archived(incidentID(in, own))
 	return known || archived
 }
 
 // subjectOf gives an input the rights of the station's kiosk to report.
-func (k *Receiver) subjectOf(in alerts.InputSet) alerts.Subject {
-	return alerts.Subject{Person: in.ID.Person(), Roles: []alerts.Role{alerts.KioskRole}, Station: k.cfg.Self.Station, Kind: k.cfg.Self.Kind}
+func (rc *Receiver) subjectOf(in alerts.InputSet) alerts.Subject {
+	return alerts.Subject{Person: in.ID.Person(), Roles: []alerts.Role{alerts.KioskRole}, Station: rc.cfg.Self.Station, Kind: rc.cfg.Self.Kind}
 }

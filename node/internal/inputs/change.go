@@ -32,33 +32,33 @@ var askAgain = retry.Backoff{First: 50 * time.Millisecond, Longest: changeWait}
 var mobileNumber = regexp.MustCompile(`\b1[3-9]\d[ -]?\d{4}[ -]?\d{4}\b`)
 
 // Add adds an input, and returns it with the URLs of its secret. Errors: *api.Problem, and those of a decision.
-func (k *Receiver) Add(ctx context.Context, by alerts.Subject, s alerts.InputSettings) (api.InputChanged, error) {
+func (rc *Receiver) Add(ctx context.Context, by alerts.Subject, s alerts.InputSettings) (api.InputChanged, error) {
 	secret := rand.Text()
-	return k.put(ctx, by, secret, func(t table) (alerts.InputSet, error) {
+	return rc.put(ctx, by, secret, func(t table) (alerts.InputSet, error) {
 		in := alerts.InputSet{ID: alerts.InputID(strings.ToLower(rand.Text()[:10])), Version: 1, Mode: alerts.InputOn}
-		return in, k.settle(t, &in, s)
+		return in, rc.settle(t, &in, s)
 	})
 }
 
 // Change changes an input. Errors are those of Add.
-func (k *Receiver) Change(ctx context.Context, by alerts.Subject, id alerts.InputID, c api.InputChange) (api.InputChanged, error) {
+func (rc *Receiver) Change(ctx context.Context, by alerts.Subject, id alerts.InputID, c api.InputChange) (api.InputChanged, error) {
 	secret := ""
 	if c.Do == api.InputNewSecret {
 		secret = rand.Text()
 	}
-	return k.put(ctx, by, secret, func(t table) (alerts.InputSet, error) {
+	return rc.put(ctx, by, secret, func(t table) (alerts.InputSet, error) {
 		in, err := changeable(t, id, c)
 		if err != nil {
 			return in, err
 		}
 		in.Version++
-		now := k.cfg.Peer.Now()
+		now := rc.cfg.Peer.Now()
 		if in.ModeAt(now) == alerts.InputOn {
 			in.Mode, in.From, in.Minutes = alerts.InputOn, 0, 0
 		}
 		switch c.Do {
 		case api.InputEdit:
-			err = k.settle(t, &in, *cmp.Or(c.Settings, &alerts.InputSettings{}))
+			err = rc.settle(t, &in, *cmp.Or(c.Settings, &alerts.InputSettings{}))
 		case api.InputTest:
 			in.Mode, in.From, in.Minutes = alerts.InputTesting, now.Unix(), cmp.Or(c.Minutes, defaultTestMinutes)
 		case api.InputPause:
@@ -89,7 +89,7 @@ func changeable(t table, id alerts.InputID, c api.InputChange) (alerts.InputSet,
 }
 
 // settle gives an input its settings, if they fit the county.
-func (k *Receiver) settle(t table, in *alerts.InputSet, s alerts.InputSettings) error {
+func (rc *Receiver) settle(t table, in *alerts.InputSet, s alerts.InputSettings) error {
 	s.Name, s.Topic = strings.TrimSpace(s.Name), strings.TrimSpace(s.Topic)
 	if s.Place != nil && *s.Place == (alerts.Place{}) {
 		s.Place = nil
@@ -100,7 +100,7 @@ func (k *Receiver) settle(t table, in *alerts.InputSet, s alerts.InputSettings) 
 	if mobileNumber.MatchString(s.Name + " " + cmp.Or(s.Place, &alerts.Place{}).Words) {
 		return invalid("body", alerts.Mistakef("名称和地点会永久保存在每个站点，请去掉里面的手机号", "every station keeps the name and place for good; take the mobile number out"))
 	}
-	rules := k.cfg.County.Rules()
+	rules := rc.cfg.County.Rules()
 	if c, known := rules.Categories[s.Category]; !known {
 		return intake.UnknownCategory(rules, s.Category).At("body.category")
 	} else if c.Test {
@@ -112,15 +112,15 @@ func (k *Receiver) settle(t table, in *alerts.InputSet, s alerts.InputSettings) 
 	if _, stands := t.stations[s.Station]; !stands {
 		return invalid("body.station", alerts.Mistakef("没有站点 %s，或者它还没有装主机", "there is no station %s, or it has no box yet; hive stations lists them", s.Station))
 	}
-	if err := k.checkRoom(t, in.ID, s); err != nil {
+	if err := rc.checkRoom(t, in.ID, s); err != nil {
 		return err
 	}
 	if p := s.Place; p != nil && (p.Point != nil || p.Grid != "") {
-		at, err := k.cfg.County.Locate(*p) // with its point, the place outlasts its grid
+		at, err := rc.cfg.County.Locate(*p) // with its point, the place outlasts its grid
 		if err != nil {
 			return err
 		}
-		if k.cfg.County.Territory().FarFromCounty(*at.Point) {
+		if rc.cfg.County.Territory().FarFromCounty(*at.Point) {
 			return invalid("body.place", alerts.Mistakef("这个位置离本县太远，经度和纬度是不是写反了？", "this place is far from the county; are longitude and latitude swapped?"))
 		}
 		s.Place = &at
@@ -130,13 +130,13 @@ func (k *Receiver) settle(t table, in *alerts.InputSet, s alerts.InputSettings) 
 }
 
 // checkRoom refuses an input too many, and a name or topic that another input of the station has.
-func (k *Receiver) checkRoom(t table, id alerts.InputID, s alerts.InputSettings) error {
+func (rc *Receiver) checkRoom(t table, id alerts.InputID, s alerts.InputSettings) error {
 	all, here := 0, 0
 	for _, other := range t.inputs {
 		if other.ID == id || other.Mode == alerts.InputRevoked {
 			continue
 		}
-		if all++; k.stationOf(other) != s.Station {
+		if all++; rc.stationOf(other) != s.Station {
 			continue
 		}
 		here++
@@ -159,21 +159,21 @@ func invalid(where string, err error) error {
 }
 
 // put submits the input that next makes of the table, with a new secret unless that is empty.
-func (k *Receiver) put(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (api.InputChanged, error) {
-	in, taken, err := k.submit(ctx, by, secret, next)
+func (rc *Receiver) put(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (api.InputChanged, error) {
+	in, taken, err := rc.submit(ctx, by, secret, next)
 	if err != nil {
 		return api.InputChanged{}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, changeWait)
 	defer cancel()
-	if kept, _ := k.cfg.Door.AwaitInForce(ctx, taken, changeWait); kept.Counts() { // after a refusal the table has the other change
-		k.askUntilItHas(ctx, in)
+	if kept, _ := rc.cfg.Door.AwaitInForce(ctx, taken, changeWait); kept.Counts() { // after a refusal the table has the other change
+		rc.askUntilItHas(ctx, in)
 	}
-	t, r := k.table(), k.reportOf(k.stationOf(in))
+	t, r := rc.table(), rc.reportOf(rc.stationOf(in))
 	if now := t.inputs[in.ID]; now.Version == in.Version && (now.Secret != in.Secret || now.Mode != in.Mode) || now.Version < in.Version {
 		return api.InputChanged{}, changedMeanwhile()
 	}
-	out := api.InputChanged{InputView: k.viewOf(t, in, r)}
+	out := api.InputChanged{InputView: rc.viewOf(t, in, r)}
 	if secret != "" {
 		out.URL = t.stations[out.Station].URL + api.InputPath + secret
 		if r != nil && r.LAN != "" {
@@ -188,14 +188,14 @@ func changedMeanwhile() *api.Problem {
 		"somebody has changed this input meanwhile, so nothing was saved; look at it again"))
 }
 
-func (k *Receiver) submit(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (in alerts.InputSet, taken api.Submitted, err error) {
-	k.changing.Lock()
-	defer k.changing.Unlock()
-	in, err = next(k.table())
+func (rc *Receiver) submit(ctx context.Context, by alerts.Subject, secret string, next func(table) (alerts.InputSet, error)) (in alerts.InputSet, taken api.Submitted, err error) {
+	rc.changing.Lock()
+	defer rc.changing.Unlock()
+	in, err = next(rc.table())
 	if err != nil {
 		return in, taken, err
 	}
-	if older := k.cfg.County.OlderStations(alerts.FormatInputs); len(older) > 0 && in.Mode != alerts.InputRevoked {
+	if older := rc.cfg.County.OlderStations(alerts.FormatInputs); len(older) > 0 && in.Mode != alerts.InputRevoked {
 		names := (&api.OlderStationsError{Stations: older}).Names()
 		return in, taken, api.ProblemOf(http.StatusConflict, "older_stations",
 			alerts.Mistakef("站点 %s 的程序太旧，还不能接入设备。请先升级", "stations %s run an older program, which knows no inputs; upgrade them first", names))
@@ -206,16 +206,16 @@ func (k *Receiver) submit(ctx context.Context, by alerts.Subject, secret string,
 	if err := in.Check(); err != nil { // the door refuses it too, but only in English
 		return in, taken, invalid("body", err)
 	}
-	taken, err = k.cfg.Door.Govern(ctx, by, uuid.NewString(), &in)
+	taken, err = rc.cfg.Door.Govern(ctx, by, uuid.NewString(), &in)
 	return in, taken, err
 }
 
 // askUntilItHas asks the input's station for its report until it has this version, unless it is down or is this one.
-func (k *Receiver) askUntilItHas(ctx context.Context, in alerts.InputSet) {
-	at := k.stationOf(in)
-	for pause := askAgain.First; at != k.cfg.Self.Station && k.table().stations[at].Alive; pause = askAgain.Next(pause) {
-		k.refresh(ctx, []alerts.StationID{at})
-		if r := k.reportOf(at); r != nil && r.has(in) {
+func (rc *Receiver) askUntilItHas(ctx context.Context, in alerts.InputSet) {
+	at := rc.stationOf(in)
+	for pause := askAgain.First; at != rc.cfg.Self.Station && rc.table().stations[at].Alive; pause = askAgain.Next(pause) {
+		rc.refresh(ctx, []alerts.StationID{at})
+		if r := rc.reportOf(at); r != nil && r.has(in) {
 			return
 		}
 		select {

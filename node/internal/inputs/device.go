@@ -134,26 +134,26 @@ func newDevice(m memory) *device {
 	}
 }
 
-func (k *Receiver) device(id alerts.InputID) *device {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.devices[id] == nil {
-		k.devices[id] = newDevice(memory{})
+func (rc *Receiver) device(id alerts.InputID) *device {
+	rc.mu.Lock()
+	defer rc.mu.Unlock()
+	if rc.devices[id] == nil {
+		rc.devices[id] = newDevice(memory{})
 	}
-	return k.devices[id]
+	return rc.devices[id]
 }
 
 // remember changes the memory of a device, and has it looked at and saved if more than its times has changed.
-func (k *Receiver) remember(d *device, change func(*memory)) memory {
+func (rc *Receiver) remember(d *device, change func(*memory)) memory {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	before := d.memory
 	change(&d.memory)
 	if before.Heard, before.Quiet = d.memory.Heard, d.memory.Quiet; before != d.memory {
-		wake(k.look)
+		wake(rc.look)
 	}
 	if before.Tampered.Due = d.memory.Tampered.Due; before != d.memory { // a covered camera says so each second
-		wake(k.save)
+		wake(rc.save)
 	}
 	return d.memory
 }
@@ -165,10 +165,10 @@ func (d *device) remembered() memory {
 }
 
 // hear notes all that a signal says except its alarm.
-func (k *Receiver) hear(id alerts.InputID, d *device, s signal.Signal) {
-	now := k.cfg.Peer.Now()
-	k.remember(d, func(m *memory) {
-		m.follow(k.topicOf(id))
+func (rc *Receiver) hear(id alerts.InputID, d *device, s signal.Signal) {
+	now := rc.cfg.Peer.Now()
+	rc.remember(d, func(m *memory) {
+		m.follow(rc.topicOf(id))
 		m.hearFitness(s)
 		// Only the gateway ends what it has called offline: at its start it repeats a dead device's last report.
 		back := m.Offline && s.Offline == signal.Off && time.Since(d.reportedAt) < onlineWithin
@@ -199,12 +199,12 @@ func (k *Receiver) hear(id alerts.InputID, d *device, s signal.Signal) {
 }
 
 // topicOf is called while a memory is changed, so that no memory goes back to an earlier topic.
-func (k *Receiver) topicOf(id alerts.InputID) string { return k.recorded().inputs[id].Settings.Topic }
+func (rc *Receiver) topicOf(id alerts.InputID) string { return rc.recorded().inputs[id].Settings.Topic }
 
 // modeOf returns what an input's signals do now. A test or pause ends by the stations' time, and also when this station has
 // seen it last its length: its clock may stand still.
-func (k *Receiver) modeOf(in alerts.InputSet, d *device) alerts.InputMode {
-	mode := in.ModeAt(k.cfg.Peer.Now())
+func (rc *Receiver) modeOf(in alerts.InputSet, d *device) alerts.InputMode {
+	mode := in.ModeAt(rc.cfg.Peer.Now())
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.version != in.Version {

@@ -52,7 +52,7 @@ var faults = []fault{
 var faultCard = alerts.Card{What: "报警设备需要检修", Do: "到现场看看设备，照说明处理", Dont: "不要按报警按钮；要试，先请管理员开始测试"}
 
 // watch looks at this station's devices from time to time, and when one has said something new.
-func (k *Receiver) watch(ctx context.Context) {
+func (rc *Receiver) watch(ctx context.Context) {
 	tick := time.NewTicker(lookEvery)
 	defer tick.Stop()
 	looked, brokerSeen := time.Now(), time.Now()
@@ -61,26 +61,26 @@ func (k *Receiver) watch(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-tick.C:
-		case <-k.look:
+		case <-rc.look:
 		}
 		passed := time.Since(looked)
 		looked = time.Now()
-		has, up := k.cfg.Broker()
+		has, up := rc.cfg.Broker()
 		if up || !has {
 			brokerSeen = looked
 		}
-		own := k.own()
+		own := rc.own()
 		speaker := "" // one input speaks for all that have lost the broker
 		for _, id := range slices.Sorted(maps.Keys(own)) {
-			in, d := own[id], k.device(id)
+			in, d := own[id], rc.device(id)
 			deaf := has && !up && in.Settings.Topic != ""
-			mode := k.modeOf(in, d)
+			mode := rc.modeOf(in, d)
 			if deaf && speaker == "" && mode == alerts.InputOn {
 				speaker = string(id)
 			}
-			k.remember(d, func(m *memory) {
-				m.follow(k.topicOf(id))
-				m.NoCategory.set(k.lostCategory(in))
+			rc.remember(d, func(m *memory) {
+				m.follow(rc.topicOf(id))
+				m.NoCategory.set(rc.lostCategory(in))
 				if !deaf && mode != alerts.InputPaused {
 					m.Quiet += passed
 				}
@@ -88,83 +88,83 @@ func (k *Receiver) watch(ctx context.Context) {
 				m.Silent.set(m.Offline || allowed > 0 && m.Quiet > allowed)
 				m.NoBroker.set(speaker == string(id) && looked.Sub(brokerSeen) >= brokerAfter)
 			})
-			k.raiseDue(ctx, id, d)
+			rc.raiseDue(ctx, id, d)
 		}
 	}
 }
 
-func (k *Receiver) lostCategory(in alerts.InputSet) bool {
-	return k.cfg.County.Rules().InputCategory(in.Settings.Category) != in.Settings.Category
+func (rc *Receiver) lostCategory(in alerts.InputSet) bool {
+	return rc.cfg.County.Rules().InputCategory(in.Settings.Category) != in.Settings.Category
 }
 
 // raiseDue raises what a device's memory says is due. What fails is still due at the next look.
-func (k *Receiver) raiseDue(ctx context.Context, id alerts.InputID, d *device) {
+func (rc *Receiver) raiseDue(ctx context.Context, id alerts.InputID, d *device) {
 	ctx, cancel := context.WithTimeout(ctx, api.KeepWait) // a signal may be waiting for the lock
 	defer cancel()
 	d.raising.Lock()
 	defer d.raising.Unlock()
-	in := k.recorded().inputs[id] // only now: a test may have begun, and its drill may have made the alarm due
-	if k.modeOf(in, d) != alerts.InputOn {
-		k.remember(d, func(m *memory) { m.Tampered.Due = m.Tampered.Due && m.Tampered.On }) // somebody is working on it
+	in := rc.recorded().inputs[id] // only now: a test may have begun, and its drill may have made the alarm due
+	if rc.modeOf(in, d) != alerts.InputOn {
+		rc.remember(d, func(m *memory) { m.Tampered.Due = m.Tampered.Due && m.Tampered.On }) // somebody is working on it
 		d.stuck = time.Time{}
 		return
 	}
 	if m := d.remembered(); m.Alarm.Due {
-		_, _ = k.alarmLocked(ctx, in, d, signal.Signal{Alarm: signal.On, Noticed: cmp.Or(m.Noticed, "传感器仍在报警")}, false) // it logs a failure
+		_, _ = rc.alarmLocked(ctx, in, d, signal.Signal{Alarm: signal.On, Noticed: cmp.Or(m.Noticed, "传感器仍在报警")}, false) // it logs a failure
 	}
-	k.noteStuckLocked(in, d)
+	rc.noteStuckLocked(in, d)
 	for _, f := range faults {
-		k.tellLocked(ctx, in, d, f)
+		rc.tellLocked(ctx, in, d, f)
 	}
 }
 
 // tellLocked raises the small matter about a fault, if one is due. The caller holds d.raising.
-func (k *Receiver) tellLocked(ctx context.Context, in alerts.InputSet, d *device, f fault) {
+func (rc *Receiver) tellLocked(ctx context.Context, in alerts.InputSet, d *device, f fault) {
 	c := *f.of(new(d.remembered()))
 	if c.On && !c.Due && d.told[f.name].IsZero() { // it was raised before the station started
 		d.told[f.name] = time.Now()
 	}
 	switch since := time.Since(d.told[f.name]); {
 	case !c.Due && (!c.On || since < faultAgain):
-		if c.Once && !k.stillInHand(c.Matter) {
-			k.remember(d, func(m *memory) { f.of(m).Once = false })
+		if c.Once && !rc.stillInHand(c.Matter) {
+			rc.remember(d, func(m *memory) { f.of(m).Once = false })
 		}
 		return
-	case k.stillInHand(c.Matter):
+	case rc.stillInHand(c.Matter):
 	case since < faultEvery:
 		return
 	default:
-		id, err := k.raiseFault(ctx, in, fmt.Sprintf(f.note, in.Settings.Name))
+		id, err := rc.raiseFault(ctx, in, fmt.Sprintf(f.note, in.Settings.Name))
 		if err != nil {
-			k.log.Warn("fault of an input raised nothing", zap.String("input", string(in.ID)), zap.String("fault", string(f.name)), zap.Error(err))
+			rc.log.Warn("fault of an input raised nothing", zap.String("input", string(in.ID)), zap.String("fault", string(f.name)), zap.Error(err))
 			return
 		}
 		c.Matter, d.told[f.name] = id, time.Now()
 	}
-	k.remember(d, func(m *memory) { f.of(m).Due, f.of(m).Matter = false, c.Matter })
+	rc.remember(d, func(m *memory) { f.of(m).Due, f.of(m).Matter = false, c.Matter })
 }
 
 // noteStuckLocked notices a device that goes on signalling after its incident has ended.
-func (k *Receiver) noteStuckLocked(in alerts.InputSet, d *device) {
+func (rc *Receiver) noteStuckLocked(in alerts.InputSet, d *device) {
 	signals := d.remembered().Alarm.On || time.Since(d.active) < sameAlarm
 	if signals {
-		k.recallLocked(in, d)
+		rc.recallLocked(in, d)
 	}
 	switch {
-	case !signals || k.stillInHand(d.last.id):
+	case !signals || rc.stillInHand(d.last.id):
 		d.stuck = time.Time{}
 	case d.stuck.IsZero():
 		d.stuck = time.Now()
 	}
-	k.remember(d, func(m *memory) {
+	rc.remember(d, func(m *memory) {
 		m.Stuck.set(!d.stuck.IsZero() && (m.Stuck.On || time.Since(d.stuck) >= stuckAfter))
 	})
 }
 
-func (k *Receiver) raiseFault(ctx context.Context, in alerts.InputSet, note string) (alerts.IncidentID, error) {
-	category := k.cfg.County.Rules().InputFaultCategory(in.Settings.Category, k.cfg.Self.Kind)
-	t, err := k.cfg.Intake.Raise(ctx, k.subjectOf(in), rand.Text(), intake.Report{
-		Category: category, Place: k.placeOf(in), Note: note, Source: alerts.FromInputFault, Card: &faultCard,
+func (rc *Receiver) raiseFault(ctx context.Context, in alerts.InputSet, note string) (alerts.IncidentID, error) {
+	category := rc.cfg.County.Rules().InputFaultCategory(in.Settings.Category, rc.cfg.Self.Kind)
+	t, err := rc.cfg.Intake.Raise(ctx, rc.subjectOf(in), rand.Text(), intake.Report{
+		Category: category, Place: rc.placeOf(in), Note: note, Source: alerts.FromInputFault, Card: &faultCard,
 	})
 	return t.Incident, err
 }

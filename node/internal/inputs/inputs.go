@@ -85,25 +85,25 @@ type index struct {
 
 // New reads what the station knew of its devices before it stopped. It must be called before the cluster opens.
 func New(cfg Config) *Receiver {
-	k := &Receiver{cfg: cfg, log: cfg.Monitor.Log().Named("inputs"), look: make(chan struct{}, 1), save: make(chan struct{}, 1)}
-	k.devices = k.load()
-	cfg.Peer.HandleTopic(askTopic, k.receiveAsk)
-	cfg.Peer.HandleTopic(reportTopic, k.receiveReport)
-	return k
+	rc := &Receiver{cfg: cfg, log: cfg.Monitor.Log().Named("inputs"), look: make(chan struct{}, 1), save: make(chan struct{}, 1)}
+	rc.devices = rc.load()
+	cfg.Peer.HandleTopic(askTopic, rc.receiveAsk)
+	cfg.Peer.HandleTopic(reportTopic, rc.receiveReport)
+	return rc
 }
 
 // Start watches the devices until Close.
-func (k *Receiver) Start() {
+func (rc *Receiver) Start() {
 	var ctx context.Context
-	ctx, k.stop = context.WithCancel(context.Background())
-	k.goroutines.Go(func() { k.watch(ctx) })
-	k.goroutines.Go(func() { k.keepSaved(ctx) }) // on its own: no alarm waits for this file
+	ctx, rc.stop = context.WithCancel(context.Background())
+	rc.goroutines.Go(func() { rc.watch(ctx) })
+	rc.goroutines.Go(func() { rc.keepSaved(ctx) }) // on its own: no alarm waits for this file
 }
 
 // Close ends what Start began. The adapters must have stopped.
-func (k *Receiver) Close() error {
-	k.stop()
-	k.goroutines.Wait()
+func (rc *Receiver) Close() error {
+	rc.stop()
+	rc.goroutines.Wait()
 	return nil
 }
 
@@ -115,41 +115,41 @@ func wake(c chan<- struct{}) {
 }
 
 // recorded returns the table in force. It must not be changed.
-func (k *Receiver) recorded() index {
-	d := k.cfg.Peer.Directory()
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	if k.index.of != d || time.Since(k.index.at) > time.Minute {
+func (rc *Receiver) recorded() index {
+	d := rc.cfg.Peer.Directory()
+	rc.mu.Lock()
+	defer rc.mu.Unlock()
+	if rc.index.of != d || time.Since(rc.index.at) > time.Minute {
 		x := index{of: d, at: time.Now(), inputs: d.InputTable(), bySecret: map[alerts.Hash]alerts.InputID{}}
 		for id, in := range x.inputs {
 			if in.Mode == alerts.InputRevoked {
 				continue
 			}
-			if x.bySecret[in.Secret] = id; k.stationOf(in) == k.cfg.Self.Station {
+			if x.bySecret[in.Secret] = id; rc.stationOf(in) == rc.cfg.Self.Station {
 				x.own = append(x.own, id)
 			}
 		}
-		k.index = x
+		rc.index = x
 	}
-	return k.index
+	return rc.index
 }
 
 // stationOf returns the station that takes an input's signals: a box that was replaced hands its inputs on.
-func (k *Receiver) stationOf(in alerts.InputSet) alerts.StationID {
-	return k.cfg.County.CurrentHome(in.Settings.Station)
+func (rc *Receiver) stationOf(in alerts.InputSet) alerts.StationID {
+	return rc.cfg.County.CurrentHome(in.Settings.Station)
 }
 
 // waiting returns the changes that are not recorded yet and that the record would accept.
-func (k *Receiver) waiting() map[alerts.InputID]alerts.InputSet {
-	out, home := map[alerts.InputID]alerts.InputSet{}, k.cfg.Peer.HomeCell()
-	for _, e := range k.cfg.Peer.Pending(home, alerts.DirectoryID) {
+func (rc *Receiver) waiting() map[alerts.InputID]alerts.InputSet {
+	out, home := map[alerts.InputID]alerts.InputSet{}, rc.cfg.Peer.HomeCell()
+	for _, e := range rc.cfg.Peer.Pending(home, alerts.DirectoryID) {
 		b, ok := e.Body.(*alerts.InputSet)
 		if !ok || out[b.ID].Mode == alerts.InputRevoked {
 			continue
 		}
-		by := k.cfg.People.ActorContext(e)
-		k.cfg.Peer.Read(home, func(s *alerts.State) {
-			if k.cfg.County.Rules().Judge(s, e, by, k.cfg.Peer.Now()).Accepted() {
+		by := rc.cfg.People.ActorContext(e)
+		rc.cfg.Peer.Read(home, func(s *alerts.State) {
+			if rc.cfg.County.Rules().Judge(s, e, by, rc.cfg.Peer.Now()).Accepted() {
 				out[b.ID] = *b
 			}
 		})
@@ -158,11 +158,11 @@ func (k *Receiver) waiting() map[alerts.InputID]alerts.InputSet {
 }
 
 // own returns this station's inputs. A revocation counts before it is recorded; no other change does.
-func (k *Receiver) own() map[alerts.InputID]alerts.InputSet {
-	if len(k.recorded().own) == 0 {
+func (rc *Receiver) own() map[alerts.InputID]alerts.InputSet {
+	if len(rc.recorded().own) == 0 {
 		return nil
 	}
-	waiting, x := k.waiting(), k.recorded() // in this order, so that a change is in one of them
+	waiting, x := rc.waiting(), rc.recorded() // in this order, so that a change is in one of them
 	out := make(map[alerts.InputID]alerts.InputSet, len(x.own))
 	for _, id := range x.own {
 		if waiting[id].Mode != alerts.InputRevoked {
@@ -173,17 +173,17 @@ func (k *Receiver) own() map[alerts.InputID]alerts.InputSet {
 }
 
 // BySecret returns the input of this station that has a secret, or an *api.Problem.
-func (k *Receiver) BySecret(secret string) (alerts.InputID, error) {
-	x := k.recorded()
+func (rc *Receiver) BySecret(secret string) (alerts.InputID, error) {
+	x := rc.recorded()
 	id, known := x.bySecret[sha256.Sum256([]byte(secret))]
 	if !known {
 		return "", unknownSecret()
 	}
-	if at := k.stationOf(x.inputs[id]); at != k.cfg.Self.Station {
+	if at := rc.stationOf(x.inputs[id]); at != rc.cfg.Self.Station {
 		return "", api.NewProblem(http.StatusMisdirectedRequest, "other_station", "this input belongs to station "+string(at), "send to that station's address").
 			InChinese("这台设备属于站点 " + string(at) + "，请改用那个站点的地址")
 	}
-	if _, inForce := k.own()[id]; !inForce {
+	if _, inForce := rc.own()[id]; !inForce {
 		return "", unknownSecret()
 	}
 	return id, nil
@@ -195,12 +195,12 @@ func unknownSecret() error {
 }
 
 // Drop counts a message, or a part of one, that an adapter has not handed on. reason is a fixed word.
-func (k *Receiver) Drop(reason string) { k.cfg.Monitor.Dropped(way, reason) }
+func (rc *Receiver) Drop(reason string) { rc.cfg.Monitor.Dropped(way, reason) }
 
 // Topics returns this station's inputs that have an MQTT topic, by topic.
-func (k *Receiver) Topics() map[string]alerts.InputID {
+func (rc *Receiver) Topics() map[string]alerts.InputID {
 	out := map[string]alerts.InputID{}
-	for id, in := range k.own() {
+	for id, in := range rc.own() {
 		if t := in.Settings.Topic; t != "" && (out[t] == "" || id < out[t]) { // two posts may have added one topic at once
 			out[t] = id
 		}

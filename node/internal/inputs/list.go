@@ -17,42 +17,42 @@ type table struct {
 	stations        map[alerts.StationID]api.StationInfo
 }
 
-func (k *Receiver) table() table {
-	t := table{waiting: k.waiting(), stations: map[alerts.StationID]api.StationInfo{}}
-	t.inputs = k.recorded().of.InputTable()
+func (rc *Receiver) table() table {
+	t := table{waiting: rc.waiting(), stations: map[alerts.StationID]api.StationInfo{}}
+	t.inputs = rc.recorded().of.InputTable()
 	maps.DeleteFunc(t.waiting, func(id alerts.InputID, in alerts.InputSet) bool { // recorded a moment ago
 		return in.Version <= t.inputs[id].Version && in.Mode != alerts.InputRevoked || t.inputs[id].Mode == alerts.InputRevoked
 	})
 	maps.Copy(t.inputs, t.waiting)
-	for _, s := range k.cfg.County.Stations() {
+	for _, s := range rc.cfg.County.Stations() {
 		t.stations[s.ID] = s
 	}
 	return t
 }
 
 // List returns the inputs of one station or ("") of all, with what their stations say of them. It waits at most a second.
-func (k *Receiver) List(ctx context.Context, only alerts.StationID) api.InputList {
-	t := k.table()
+func (rc *Receiver) List(ctx context.Context, only alerts.StationID) api.InputList {
+	t := rc.table()
 	var listed []alerts.InputSet
 	ask := map[alerts.StationID]bool{}
 	for _, in := range t.inputs {
-		at := k.stationOf(in)
+		at := rc.stationOf(in)
 		if in.Mode == alerts.InputRevoked || only != "" && at != only {
 			continue
 		}
-		if listed = append(listed, in); t.stations[at].Alive && at != k.cfg.Self.Station {
+		if listed = append(listed, in); t.stations[at].Alive && at != rc.cfg.Self.Station {
 			ask[at] = true
 		}
 	}
-	k.refresh(ctx, slices.Collect(maps.Keys(ask)))
-	out := api.InputList{At: alerts.Stamp(k.cfg.Peer.Now()), Inputs: []api.InputView{}, Older: k.cfg.County.OlderStations(alerts.FormatInputs)}
+	rc.refresh(ctx, slices.Collect(maps.Keys(ask)))
+	out := api.InputList{At: alerts.Stamp(rc.cfg.Peer.Now()), Inputs: []api.InputView{}, Older: rc.cfg.County.OlderStations(alerts.FormatInputs)}
 	reports := map[alerts.StationID]*received{}
 	for _, in := range listed {
-		at := k.stationOf(in)
+		at := rc.stationOf(in)
 		if _, looked := reports[at]; !looked {
-			reports[at] = k.reportOf(at)
+			reports[at] = rc.reportOf(at)
 		}
-		out.Inputs = append(out.Inputs, k.viewOf(t, in, reports[at]))
+		out.Inputs = append(out.Inputs, rc.viewOf(t, in, reports[at]))
 	}
 	slices.SortFunc(out.Inputs, func(a, b api.InputView) int {
 		return cmp.Or(cmp.Compare(a.Station, b.Station), cmp.Compare(a.Name, b.Name), cmp.Compare(a.ID, b.ID))
@@ -61,11 +61,11 @@ func (k *Receiver) List(ctx context.Context, only alerts.StationID) api.InputLis
 }
 
 // viewOf describes an input. r is the report of its station, or nil.
-func (k *Receiver) viewOf(t table, in alerts.InputSet, r *received) api.InputView {
-	now := k.cfg.Peer.Now()
+func (rc *Receiver) viewOf(t table, in alerts.InputSet, r *received) api.InputView {
+	now := rc.cfg.Peer.Now()
 	v := api.InputView{ID: in.ID, Version: in.Version, InputSettings: in.Settings, Mode: in.ModeAt(now)}
 	_, v.Waiting = t.waiting[in.ID]
-	v.Station = k.stationOf(in)
+	v.Station = rc.stationOf(in)
 	if v.Mode == alerts.InputTesting || v.Mode == alerts.InputPaused {
 		v.Since, v.Until = new(alerts.Stamp(time.Unix(in.From, 0))), new(alerts.Stamp(in.Until()))
 	}
@@ -75,7 +75,7 @@ func (k *Receiver) viewOf(t table, in alerts.InputSet, r *received) api.InputVie
 	if v.Mode == alerts.InputRevoked {
 		return v
 	}
-	rules := k.cfg.County.Rules()
+	rules := rc.cfg.County.Rules()
 	_, stands := t.stations[v.Station]
 	switch instead := rules.InputCategory(v.Category); {
 	case !stands:

@@ -15,15 +15,15 @@ const (
 
 // Outcome says how an input's own alert stands. ref is the id that it gave or, until the incident is archived, the incident's.
 // Errors: *api.Problem.
-func (k *Receiver) Outcome(ctx context.Context, id alerts.InputID, ref string) (api.InputOutcome, error) {
+func (rc *Receiver) Outcome(ctx context.Context, id alerts.InputID, ref string) (api.InputOutcome, error) {
 	own := incidentID(id, ref)
 	for _, in := range []alerts.IncidentID{own, alerts.IncidentID(ref)} {
-		if i, known := k.cfg.View.Incident(in); known && i.RaisedBy == id.Person() {
-			return k.outcomeOf(i), nil
+		if i, known := rc.cfg.View.Incident(in); known && i.RaisedBy == id.Person() {
+			return rc.outcomeOf(i), nil
 		}
 	}
-	if _, archived := k.cfg.View.Archived(own); archived {
-		return k.archivedOutcome(ctx, own), nil
+	if _, archived := rc.cfg.View.Archived(own); archived {
+		return rc.archivedOutcome(ctx, own), nil
 	}
 	return api.InputOutcome{}, api.NewProblem(http.StatusNotFound, "unknown_incident", "this station knows no such alert of this input",
 		"ask by the id that you sent with it; only a county centre keeps the alerts of every township").
@@ -31,9 +31,9 @@ func (k *Receiver) Outcome(ctx context.Context, id alerts.InputID, ref string) (
 }
 
 // outcomeOf follows a merge. Of what is kept from the village, it says only whether it has ended.
-func (k *Receiver) outcomeOf(i *alerts.Incident) api.InputOutcome {
+func (rc *Receiver) outcomeOf(i *alerts.Incident) api.InputOutcome {
 	out := api.InputOutcome{Incident: i.ID, State: stateOpen, Drill: i.Raised.Drill}
-	rules, target := k.cfg.County.Rules(), i.MergeTarget(k.cfg.View.Shown)
+	rules, target := rc.cfg.County.Rules(), i.MergeTarget(rc.cfg.View.Shown)
 	switch {
 	case !target.Status.Closed():
 	case rules.Confidential(i) || rules.Confidential(target) || target.Status == alerts.StatusMerged:
@@ -47,12 +47,12 @@ func (k *Receiver) outcomeOf(i *alerts.Incident) api.InputOutcome {
 }
 
 // archivedOutcome asks the history, which only posts and centres keep.
-func (k *Receiver) archivedOutcome(ctx context.Context, in alerts.IncidentID) api.InputOutcome {
+func (rc *Receiver) archivedOutcome(ctx context.Context, in alerts.IncidentID) api.InputOutcome {
 	out := api.InputOutcome{Incident: in, State: stateClosed}
-	if !k.cfg.Archive.Indexed() {
+	if !rc.cfg.Archive.Indexed() {
 		return out
 	}
-	if f, _, found, err := k.cfg.Archive.Steps(ctx, in, false); err == nil && found && !f.Sealed && f.MergedInto == "" && f.Outcome() != "" {
+	if f, _, found, err := rc.cfg.Archive.Steps(ctx, in, false); err == nil && found && !f.Sealed && f.MergedInto == "" && f.Outcome() != "" {
 		out.State, out.Drill = string(f.Outcome()), f.Drill
 		if f.Outcome() == alerts.StatusResolved {
 			out.Code = f.Code

@@ -15,47 +15,47 @@ import (
 var errNeedsAlert = errors.New("the signal needs a new alert")
 
 // againLocked takes a signal whose id has raised an alert before. The caller holds d.raising.
-func (k *Receiver) againLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal) (api.InputAnswer, error) {
+func (rc *Receiver) againLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal) (api.InputAnswer, error) {
 	id, words := incidentID(in.ID, s.ID), wordsOf(in, s)
-	i, known := k.cfg.View.Incident(id)
-	if _, archived := k.cfg.View.Archived(id); archived || !known {
-		k.cfg.Monitor.Dropped(way, "archived")
+	i, known := rc.cfg.View.Incident(id)
+	if _, archived := rc.cfg.View.Archived(id); archived || !known {
+		rc.cfg.Monitor.Dropped(way, "archived")
 		out := api.InputAnswer{Result: api.SignalRepeated, Incident: id, Kept: &api.Kept{Here: true, Recorded: true}}
 		if words != "" { // there is nothing left to compare them with
 			out.Dropped = &api.Dropped{Text: true}
 		}
 		return out, nil
 	}
-	out, _, err := k.report(ctx, in, s, subject{category: i.AsRaised().Category, drill: i.Raised.Drill}) // a test may have begun or ended since
+	out, _, err := rc.report(ctx, in, s, subject{category: i.AsRaised().Category, drill: i.Raised.Drill}) // a test may have begun or ended since
 	if refusal, refused := errors.AsType[*api.Refusal](err); refused && refusal.Code == alerts.Conflict {
-		return k.joinLocked(ctx, in, d, i, withPlace(words, in, s))
+		return rc.joinLocked(ctx, in, d, i, withPlace(words, in, s))
 	}
 	if _, same := d.news.Find(i, words); err == nil && !same { // the door compares only words that this station holds
-		return k.joinLocked(ctx, in, d, i, words)
+		return rc.joinLocked(ctx, in, d, i, words)
 	}
 	return out, err
 }
 
 // joinLocked takes a signal that belongs to i, and adds its words to i if they are new. The caller holds d.raising.
-func (k *Receiver) joinLocked(ctx context.Context, in alerts.InputSet, d *device, i *alerts.Incident, words string) (api.InputAnswer, error) {
+func (rc *Receiver) joinLocked(ctx context.Context, in alerts.InputSet, d *device, i *alerts.Incident, words string) (api.InputAnswer, error) {
 	out := api.InputAnswer{Result: api.SignalRepeated, Incident: i.ID, Drill: i.Raised.Drill}
 	event, same := d.news.Find(i, words)
 	reading := d.news.IsReading(i.ID, words)
 	switch {
 	case same:
-		k.cfg.Monitor.Dropped(way, "repeat")
-		out.Kept = k.keptOf(i, event)
+		rc.cfg.Monitor.Dropped(way, "repeat")
+		out.Kept = rc.keptOf(i, event)
 		return out, nil
-	case !k.inHand(i) && reading: // otherwise the desk could never end its alarm
-		k.cfg.Monitor.Dropped(way, "reading")
-		out.Kept, out.Dropped = k.keptOf(i, i.First), &api.Dropped{Text: true}
+	case !rc.inHand(i) && reading: // otherwise the desk could never end its alarm
+		rc.cfg.Monitor.Dropped(way, "reading")
+		out.Kept, out.Dropped = rc.keptOf(i, i.First), &api.Dropped{Text: true}
 		return out, nil
-	case !k.inHand(i):
+	case !rc.inHand(i):
 		return out, errNeedsAlert
 	case reading && d.matters.Tokens() < mattersAtOnce/2, !d.matters.Allow(): // "people trapped" must still pass
-		return api.InputAnswer{}, k.tooMany(d.matters)
+		return api.InputAnswer{}, rc.tooMany(d.matters)
 	}
-	added, err := k.cfg.Door.Do(ctx, k.subjectOf(in), i.ID, "", nil, &alerts.Note{Words: words})
+	added, err := rc.cfg.Door.Do(ctx, rc.subjectOf(in), i.ID, "", nil, &alerts.Note{Words: words})
 	if _, refused := errors.AsType[*api.Refusal](err); refused { // the county's rules let no reporter write notes
 		return out, errNeedsAlert
 	}
@@ -67,8 +67,8 @@ func (k *Receiver) joinLocked(ctx context.Context, in alerts.InputSet, d *device
 	return out, nil
 }
 
-func (k *Receiver) keptOf(i *alerts.Incident, event alerts.Hash) *api.Kept {
-	kept, _ := k.cfg.Door.Kept(event)
+func (rc *Receiver) keptOf(i *alerts.Incident, event alerts.Hash) *api.Kept {
+	kept, _ := rc.cfg.Door.Kept(event)
 	kept.Recorded = kept.Recorded || i.Line(event) != nil && !i.Provisional()
 	return &kept
 }

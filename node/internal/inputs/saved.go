@@ -22,14 +22,14 @@ const (
 	saveEvery = 15 * time.Minute
 )
 
-func (k *Receiver) load() map[alerts.InputID]*device {
+func (rc *Receiver) load() map[alerts.InputID]*device {
 	var all map[alerts.InputID]memory
-	b, err := os.ReadFile(filepath.Join(k.cfg.Dir, memoryFile))
+	b, err := os.ReadFile(filepath.Join(rc.cfg.Dir, memoryFile))
 	if err == nil {
 		err = json.Unmarshal(b, &all)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		k.log.Warn("the last state of the inputs cannot be read; alarms and faults that still last are raised again", zap.Error(err))
+		rc.log.Warn("the last state of the inputs cannot be read; alarms and faults that still last are raised again", zap.Error(err))
 		all = nil
 	}
 	out := make(map[alerts.InputID]*device, len(all))
@@ -40,25 +40,25 @@ func (k *Receiver) load() map[alerts.InputID]*device {
 }
 
 // keepSaved writes the memory when it has changed, and once more at the end.
-func (k *Receiver) keepSaved(ctx context.Context) {
+func (rc *Receiver) keepSaved(ctx context.Context) {
 	tick := time.NewTicker(saveEvery)
 	defer tick.Stop()
 	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
 		case <-tick.C:
-		case <-k.save:
+		case <-rc.save:
 		}
-		if err := k.write(); err != nil {
-			k.log.Warn("the state of the inputs was not saved", zap.Error(err))
+		if err := rc.write(); err != nil {
+			rc.log.Warn("the state of the inputs was not saved", zap.Error(err))
 		}
 	}
 }
 
-func (k *Receiver) write() error {
+func (rc *Receiver) write() error {
 	all := map[alerts.InputID]memory{}
-	for _, id := range k.recorded().own {
-		all[id] = k.device(id).remembered()
+	for _, id := range rc.recorded().own {
+		all[id] = rc.device(id).remembered()
 	}
 	if len(all) == 0 {
 		return nil
@@ -67,5 +67,5 @@ func (k *Receiver) write() error {
 	if err != nil {
 		return err
 	}
-	return disk.WriteFile(filepath.Join(k.cfg.Dir, memoryFile), b, 0o600)
+	return disk.WriteFile(filepath.Join(rc.cfg.Dir, memoryFile), b, 0o600)
 }

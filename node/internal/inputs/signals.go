@@ -50,15 +50,15 @@ type subject struct {
 
 // Take takes one signal of an input, and raises an alert if it is a new one. It answers within api.KeepWait. A sender should
 // repeat the signal after an error, and while Kept of the answer is not safe. Errors: *api.Problem, and those of intake.Raise.
-func (k *Receiver) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (api.InputAnswer, error) {
+func (rc *Receiver) Take(ctx context.Context, id alerts.InputID, s signal.Signal) (api.InputAnswer, error) {
 	ctx, cancel := context.WithTimeout(ctx, api.KeepWait)
 	defer cancel()
-	in, known := k.own()[id]
+	in, known := rc.own()[id]
 	if !known {
 		return api.InputAnswer{}, unknownSecret()
 	}
-	d := k.device(id)
-	k.hear(id, d, s)
+	d := rc.device(id)
+	rc.hear(id, d, s)
 	d.raising.Lock()
 	defer d.raising.Unlock()
 	due := s.Alarm == signal.Once && !s.Stored
@@ -66,40 +66,40 @@ func (k *Receiver) Take(ctx context.Context, id alerts.InputID, s signal.Signal)
 		if was := d.remembered().Alarm; was.On && !was.Due {
 			d.active = time.Now()
 		}
-		due = k.remember(d, func(m *memory) { m.hearAlarm(s) }).Alarm.Due
+		due = rc.remember(d, func(m *memory) { m.hearAlarm(s) }).Alarm.Due
 	}
-	mode := k.modeOf(in, d)
+	mode := rc.modeOf(in, d)
 	switch {
 	case mode == alerts.InputPaused:
 		if due {
-			k.cfg.Monitor.Dropped(way, "paused")
+			rc.cfg.Monitor.Dropped(way, "paused")
 		}
 		return api.InputAnswer{Result: api.SignalPaused}, nil
 	case !due:
 		return api.InputAnswer{Result: api.SignalHeard}, nil
 	}
-	return k.alarmLocked(ctx, in, d, s, mode == alerts.InputTesting)
+	return rc.alarmLocked(ctx, in, d, s, mode == alerts.InputTesting)
 }
 
 // alarmLocked raises the alert of a signal, unless it belongs to an earlier one. A sensor's alarm stays due until it is on a
 // disk, and through a drill: one that outlasts a test is raised for real. The caller holds d.raising.
-func (k *Receiver) alarmLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, drill bool) (out api.InputAnswer, err error) {
-	about := subject{category: k.cfg.County.Rules().InputCategory(in.Settings.Category), drill: drill}
+func (rc *Receiver) alarmLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, drill bool) (out api.InputAnswer, err error) {
+	about := subject{category: rc.cfg.County.Rules().InputCategory(in.Settings.Category), drill: drill}
 	if drill {
 		about.test = in.From
 	}
 	if s.ID != "" && !s.Foreign {
-		if !k.hasRaised(in.ID, s.ID) {
-			return k.raiseLocked(ctx, in, d, s, about)
+		if !rc.hasRaised(in.ID, s.ID) {
+			return rc.raiseLocked(ctx, in, d, s, about)
 		}
-		if out, err = k.againLocked(ctx, in, d, s); !errors.Is(err, errNeedsAlert) {
+		if out, err = rc.againLocked(ctx, in, d, s); !errors.Is(err, errNeedsAlert) {
 			return out, err
 		}
 	}
-	if about.id = s.ID; s.ID != "" && k.hasRaised(in.ID, s.ID) {
+	if about.id = s.ID; s.ID != "" && rc.hasRaised(in.ID, s.ID) {
 		s.ID = "" // it names the device, or the message is a repeat
 	}
-	if !s.Foreign && len(k.cfg.County.Rules().Categories[about.category].Rings) == 0 {
+	if !s.Foreign && len(rc.cfg.County.Rules().Categories[about.category].Rings) == 0 {
 		about.note = s.Note // a small matter stays open for days, and nobody is on the way who would notice another
 	}
 	if s.Place != nil {
@@ -107,29 +107,29 @@ func (k *Receiver) alarmLocked(ctx context.Context, in alerts.InputSet, d *devic
 		about.place = string(given)
 	}
 	err = errNeedsAlert
-	if i := k.continuesLocked(in, d, s, about); i != nil {
-		out, err = k.joinLocked(ctx, in, d, i, wordsOf(in, s))
+	if i := rc.continuesLocked(in, d, s, about); i != nil {
+		out, err = rc.joinLocked(ctx, in, d, i, wordsOf(in, s))
 	}
 	if errors.Is(err, errNeedsAlert) {
-		out, err = k.raiseLocked(ctx, in, d, s, about)
+		out, err = rc.raiseLocked(ctx, in, d, s, about)
 	}
 	if err != nil {
 		return out, err
 	}
 	d.last, d.active = incident{out.Incident, about}, time.Now()
 	if s.Alarm == signal.On && !drill && out.Kept.Safe() {
-		k.remember(d, func(m *memory) { m.Alarm.Due = false })
+		rc.remember(d, func(m *memory) { m.Alarm.Due = false })
 	}
 	return out, nil
 }
 
 // continuesLocked returns the incident to which a signal belongs, or nil.
-func (k *Receiver) continuesLocked(in alerts.InputSet, d *device, s signal.Signal, about subject) *alerts.Incident {
-	k.recallLocked(in, d)
+func (rc *Receiver) continuesLocked(in alerts.InputSet, d *device, s signal.Signal, about subject) *alerts.Incident {
+	rc.recallLocked(in, d)
 	if d.last.about != about {
 		return nil
 	}
-	i, known := k.cfg.View.Incident(d.last.id)
+	i, known := rc.cfg.View.Incident(d.last.id)
 	if !known {
 		return nil
 	}
@@ -137,19 +137,19 @@ func (k *Receiver) continuesLocked(in alerts.InputSet, d *device, s signal.Signa
 	if s.Alarm == signal.On {
 		same = sameAlarm
 	}
-	if quiet < same || k.inHand(i) && (len(i.Waves) == 0 || quiet < newAlarmAfter) {
+	if quiet < same || rc.inHand(i) && (len(i.Waves) == 0 || quiet < newAlarmAfter) {
 		return i
 	}
 	return nil
 }
 
 // recallLocked finds, after a restart, the incident that an input raised last, if that or the one it was merged into is open.
-func (k *Receiver) recallLocked(in alerts.InputSet, d *device) {
+func (rc *Receiver) recallLocked(in alerts.InputSet, d *device) {
 	if d.last.id != "" {
 		return
 	}
 	var latest *alerts.Incident
-	for _, open := range k.cfg.View.Open() {
+	for _, open := range rc.cfg.View.Open() {
 		if open.AlarmHeld() {
 			continue // it calls nobody, so it cannot stand for a new signal
 		}
@@ -161,39 +161,39 @@ func (k *Receiver) recallLocked(in alerts.InputSet, d *device) {
 	}
 	if latest != nil {
 		d.last = incident{latest.ID, subject{category: latest.AsRaised().Category, drill: latest.Raised.Drill}}
-		d.active = time.Now().Add(-k.cfg.Peer.Now().Sub(latest.ShownRaisedAt()).Abs())
+		d.active = time.Now().Add(-rc.cfg.Peer.Now().Sub(latest.ShownRaisedAt()).Abs())
 	}
 }
 
 // inHand reports whether people are still called to an incident or, if it is a small matter, still have it to do.
-func (k *Receiver) inHand(i *alerts.Incident) bool {
-	target := i.MergeTarget(k.cfg.View.Shown)
+func (rc *Receiver) inHand(i *alerts.Incident) bool {
+	target := i.MergeTarget(rc.cfg.View.Shown)
 	if len(i.Waves) > 0 {
 		return target.AlarmOpen()
 	}
 	return !target.Status.Closed()
 }
 
-func (k *Receiver) stillInHand(id alerts.IncidentID) bool {
+func (rc *Receiver) stillInHand(id alerts.IncidentID) bool {
 	if id == "" {
 		return false
 	}
-	i, known := k.cfg.View.Incident(id)
-	return known && k.inHand(i)
+	i, known := rc.cfg.View.Incident(id)
+	return known && rc.inHand(i)
 }
 
 // raiseLocked raises a new alert.
-func (k *Receiver) raiseLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, about subject) (api.InputAnswer, error) {
+func (rc *Receiver) raiseLocked(ctx context.Context, in alerts.InputSet, d *device, s signal.Signal, about subject) (api.InputAnswer, error) {
 	limit := d.matters
-	if len(k.cfg.County.Rules().Categories[about.category].Rings) > 0 {
+	if len(rc.cfg.County.Rules().Categories[about.category].Rings) > 0 {
 		limit = d.alarms
 	}
 	if !limit.Allow() {
-		return api.InputAnswer{}, k.tooMany(limit)
+		return api.InputAnswer{}, rc.tooMany(limit)
 	}
-	out, first, err := k.report(ctx, in, s, about)
+	out, first, err := rc.report(ctx, in, s, about)
 	if err != nil {
-		k.log.Error("signal of an input raised nothing", zap.String("input", string(in.ID)), zap.Error(err))
+		rc.log.Error("signal of an input raised nothing", zap.String("input", string(in.ID)), zap.Error(err))
 		return out, err
 	}
 	d.news.Remember(out.Incident, first, wordsOf(in, s))
@@ -204,8 +204,8 @@ func (k *Receiver) raiseLocked(ctx context.Context, in alerts.InputSet, d *devic
 }
 
 // tooMany counts a signal that is past a limit, and returns what its sender is told.
-func (k *Receiver) tooMany(limit *rate.Limiter) error {
-	k.cfg.Monitor.Dropped(way, "too_many")
+func (rc *Receiver) tooMany(limit *rate.Limiter) error {
+	rc.cfg.Monitor.Dropped(way, "too_many")
 	seconds := strconv.Itoa(int(math.Round(1 / float64(limit.Limit()))))
 	p := api.NewProblem(http.StatusTooManyRequests, "too_many", "this input has raised too many alerts; this one was not raised",
 		"send it again in "+seconds+" seconds; in an emergency call 110").InChinese("这台设备报警太频繁，这一条没有发出。请 " + seconds + " 秒后再发；紧急情况请拨 110")

@@ -53,18 +53,18 @@ type received struct {
 	asked, at time.Time // at is zero until one has come
 }
 
-func (k *Receiver) ownReport() report {
-	has, up := k.cfg.Broker()
-	r := report{LAN: k.cfg.LAN(), HasBroker: has, Inputs: map[alerts.InputID]inputReport{}}
-	x, now := k.recorded(), k.cfg.Peer.Now()
+func (rc *Receiver) ownReport() report {
+	has, up := rc.cfg.Broker()
+	r := report{LAN: rc.cfg.LAN(), HasBroker: has, Inputs: map[alerts.InputID]inputReport{}}
+	x, now := rc.recorded(), rc.cfg.Peer.Now()
 	for _, id := range x.own {
-		d := k.device(id)
+		d := rc.device(id)
 		d.mu.Lock()
 		m := d.memory
 		one := inputReport{Version: x.inputs[id].Version, Heard: age(m.Heard, now), Alarm: m.Alarm.On, Raised: age(d.raisedAt, time.Now()), WasDrill: d.wasDrill}
 		d.mu.Unlock()
 		m.NoBroker.On = has && !up && x.inputs[id].Settings.Topic != "" // at once, and of each input
-		m.NoCategory.On = k.lostCategory(x.inputs[id])
+		m.NoCategory.On = rc.lostCategory(x.inputs[id])
 		m.follow(x.inputs[id].Settings.Topic)
 		for _, f := range faults {
 			if c := f.of(&m); c.On || c.Once {
@@ -83,18 +83,18 @@ func age(at, now time.Time) *uint32 {
 	return new(uint32(max(0, now.Sub(at)) / time.Second))
 }
 
-func (k *Receiver) receiveAsk(_ string, from alerts.StationID, _ []byte) {
-	if kind, _ := k.cfg.Keyring.Kind(from); !kind.Trusted() {
+func (rc *Receiver) receiveAsk(_ string, from alerts.StationID, _ []byte) {
+	if kind, _ := rc.cfg.Keyring.Kind(from); !kind.Trusted() {
 		return
 	}
-	if b, err := wire.Canonical.Marshal(k.ownReport()); err == nil { // numbers and valid strings always encode
-		k.cfg.Peer.Cast(alerts.PriorityStatistic, reportTopic, b, from)
+	if b, err := wire.Canonical.Marshal(rc.ownReport()); err == nil { // numbers and valid strings always encode
+		rc.cfg.Peer.Cast(alerts.PriorityStatistic, reportTopic, b, from)
 	}
 }
 
 // receiveReport keeps the report of a station that was asked. An admin copies its LAN address into a camera with a secret, so
 // that it must be a private one.
-func (k *Receiver) receiveReport(_ string, from alerts.StationID, b []byte) {
+func (rc *Receiver) receiveReport(_ string, from alerts.StationID, b []byte) {
 	var r report
 	if wire.Tolerant.Unmarshal(b, &r) != nil || len(r.Inputs) > 2*alerts.MaxStationInputs {
 		return
@@ -103,22 +103,22 @@ func (k *Receiver) receiveReport(_ string, from alerts.StationID, b []byte) {
 	if at, err := netip.ParseAddrPort(host); err != nil || !plain || at.Addr().Zone() != "" || at.Addr().IsGlobalUnicast() && !at.Addr().IsPrivate() {
 		r.LAN = ""
 	}
-	k.reports.mu.Lock()
-	defer k.reports.mu.Unlock()
-	if before, asked := k.reports.latest[from]; asked {
-		k.reports.latest[from] = received{r, before.asked, time.Now()}
+	rc.reports.mu.Lock()
+	defer rc.reports.mu.Unlock()
+	if before, asked := rc.reports.latest[from]; asked {
+		rc.reports.latest[from] = received{r, before.asked, time.Now()}
 	}
-	if k.reports.arrival != nil {
-		close(k.reports.arrival)
-		k.reports.arrival = nil
+	if rc.reports.arrival != nil {
+		close(rc.reports.arrival)
+		rc.reports.arrival = nil
 	}
 }
 
 // refresh asks live stations for their reports, and waits a moment for them.
-func (k *Receiver) refresh(ctx context.Context, stations []alerts.StationID) {
+func (rc *Receiver) refresh(ctx context.Context, stations []alerts.StationID) {
 	ctx, cancel := context.WithTimeout(ctx, answerWait)
 	defer cancel()
-	rs, begin := &k.reports, time.Now()
+	rs, begin := &rc.reports, time.Now()
 	rs.mu.Lock()
 	if rs.latest == nil {
 		rs.latest = map[alerts.StationID]received{}
@@ -132,7 +132,7 @@ func (k *Receiver) refresh(ctx context.Context, stations []alerts.StationID) {
 		rs.latest[s] = r
 	}
 	rs.mu.Unlock()
-	k.cfg.Peer.Cast(alerts.PriorityStatistic, askTopic, nil, stations...)
+	rc.cfg.Peer.Cast(alerts.PriorityStatistic, askTopic, nil, stations...)
 	for {
 		rs.mu.Lock()
 		missing := slices.ContainsFunc(stations, func(s alerts.StationID) bool { return rs.latest[s].at.Equal(before[s]) })
@@ -153,13 +153,13 @@ func (k *Receiver) refresh(ctx context.Context, stations []alerts.StationID) {
 }
 
 // reportOf returns the latest report of a station; nil: it has not answered.
-func (k *Receiver) reportOf(s alerts.StationID) *received {
-	if s == k.cfg.Self.Station {
-		return &received{report: k.ownReport(), at: time.Now()}
+func (rc *Receiver) reportOf(s alerts.StationID) *received {
+	if s == rc.cfg.Self.Station {
+		return &received{report: rc.ownReport(), at: time.Now()}
 	}
-	k.reports.mu.Lock()
-	defer k.reports.mu.Unlock()
-	if r := k.reports.latest[s]; !r.at.IsZero() {
+	rc.reports.mu.Lock()
+	defer rc.reports.mu.Unlock()
+	if r := rc.reports.latest[s]; !r.at.IsZero() {
 		return &r
 	}
 	return nil

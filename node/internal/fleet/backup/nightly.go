@@ -85,33 +85,33 @@ type state struct {
 
 // New returns a keeper that does nothing before Start.
 func New(cfg Config) *Nightly {
-	k := &Nightly{cfg: cfg, log: cfg.Monitor.Log().Named("backup"), turn: make(chan struct{}, 1), state: state{station: cfg.Station, since: time.Now()}}
-	k.ctx, k.stop = context.WithCancel(context.Background())
-	k.register()
-	return k
+	n := &Nightly{cfg: cfg, log: cfg.Monitor.Log().Named("backup"), turn: make(chan struct{}, 1), state: state{station: cfg.Station, since: time.Now()}}
+	n.ctx, n.stop = context.WithCancel(context.Background())
+	n.register()
+	return n
 }
 
-func (k *Nightly) current() state {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	return k.state
+func (n *Nightly) current() state {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.state
 }
 
-func (k *Nightly) update(f func(*state)) {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	f(&k.state)
+func (n *Nightly) update(f func(*state)) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	f(&n.state)
 }
 
 // Last returns when the newest checked backup was made, or zero. backsUp is false without a folder, and until the first look at it.
-func (k *Nightly) Last() (at time.Time, backsUp bool) {
-	s := k.current()
+func (n *Nightly) Last() (at time.Time, backsUp bool) {
+	s := n.current()
 	return s.last.At, s.looked && s.station.Backup.Folder != ""
 }
 
 // Reload takes a config that was read again. The next backup holds it, and goes where it says.
-func (k *Nightly) Reload(station config.Station) {
-	k.update(func(s *state) {
+func (n *Nightly) Reload(station config.Station) {
+	n.update(func(s *state) {
 		station.Dir = s.station.Dir
 		if fmt.Sprint(station.Backup) != fmt.Sprint(s.station.Backup) {
 			*s = state{since: time.Now()}
@@ -121,48 +121,48 @@ func (k *Nightly) Reload(station config.Station) {
 }
 
 // Use changes the settings under backup alone.
-func (k *Nightly) Use(b config.Backup) {
-	station := k.current().station
+func (n *Nightly) Use(b config.Backup) {
+	station := n.current().station
 	station.Backup = b
-	k.Reload(station)
+	n.Reload(station)
 }
 
 // Start begins the schedule.
-func (k *Nightly) Start() {
-	k.every(func() { _ = k.look(k.ctx) }) // the state has the error
-	k.every(func() { _, _ = k.backUp(k.ctx, k.due) })
-	k.work.Go(k.repeatPeople)
+func (n *Nightly) Start() {
+	n.every(func() { _ = n.look(n.ctx) }) // the state has the error
+	n.every(func() { _, _ = n.backUp(n.ctx, n.due) })
+	n.work.Go(n.repeatPeople)
 }
 
 // repeatPeople finishes a restore: once the station has all that the others know, it records what only the folder knew.
-func (k *Nightly) repeatPeople() {
+func (n *Nightly) repeatPeople() {
 	for warned := false; ; {
-		if k.cfg.Peer.Rejoining() == nil {
-			done, err := k.cfg.RepeatPeople(k.ctx)
+		if n.cfg.Peer.Rejoining() == nil {
+			done, err := n.cfg.RepeatPeople(n.ctx)
 			if done {
 				return
 			}
-			if err != nil && !warned && k.ctx.Err() == nil {
+			if err != nil && !warned && n.ctx.Err() == nil {
 				warned = true
-				k.log.Warn("changes of people since the backup are in force here, but not recorded yet; retrying", zap.Error(err))
+				n.log.Warn("changes of people since the backup are in force here, but not recorded yet; retrying", zap.Error(err))
 			}
 		}
 		select {
-		case <-k.ctx.Done():
+		case <-n.ctx.Done():
 			return
 		case <-time.After(lookEvery):
 		}
 	}
 }
 
-func (k *Nightly) every(f func()) {
-	k.work.Go(func() {
+func (n *Nightly) every(f func()) {
+	n.work.Go(func() {
 		for {
 			select {
-			case <-k.ctx.Done():
+			case <-n.ctx.Done():
 				return
 			case <-time.After(lookEvery):
-				if k.current().station.Backup.Folder != "" {
+				if n.current().station.Backup.Folder != "" {
 					f()
 				}
 			}
@@ -171,10 +171,10 @@ func (k *Nightly) every(f func()) {
 }
 
 // Close abandons a backup that is under way. It does not wait long for a folder that hangs.
-func (k *Nightly) Close() error {
-	k.stop()
+func (n *Nightly) Close() error {
+	n.stop()
 	done := make(chan struct{})
-	go func() { defer close(done); k.work.Wait() }()
+	go func() { defer close(done); n.work.Wait() }()
 	select {
 	case <-done:
 		return nil
@@ -183,41 +183,41 @@ func (k *Nightly) Close() error {
 	}
 }
 
-func (k *Nightly) target() (target, error) {
-	station := k.current().station
+func (n *Nightly) target() (target, error) {
+	station := n.current().station
 	if station.Backup.Folder == "" {
 		return target{}, alerts.Mistakef("还没有设置备份。请运行 hive backup setup", "no backups are set up: run hive backup setup")
 	}
 	recipients, err := station.Backup.Keys()
-	return target{folder{station.Backup.Folder, ownerOf(k.cfg.Root, k.cfg.Self)}, station, recipients}, err
+	return target{folder{station.Backup.Folder, ownerOf(n.cfg.Root, n.cfg.Self)}, station, recipients}, err
 }
 
 // look finds the newest backup, and writes what has changed since.
-func (k *Nightly) look(ctx context.Context) error {
-	t, err := k.target()
+func (n *Nightly) look(ctx context.Context) error {
+	t, err := n.target()
 	if err != nil {
 		return err
 	}
 	list, err := t.list()
 	if err == nil {
-		k.update(func(s *state) { s.last, s.looked = newest(list), true })
-		err = k.writeChanges(ctx, t, newest(list))
+		n.update(func(s *state) { s.last, s.looked = newest(list), true })
+		err = n.writeChanges(ctx, t, newest(list))
 	}
-	if err = t.explain(err); err != nil && k.current().folder == nil && ctx.Err() == nil {
-		k.log.Warn("backup folder cannot be used", zap.Error(err))
+	if err = t.explain(err); err != nil && n.current().folder == nil && ctx.Err() == nil {
+		n.log.Warn("backup folder cannot be used", zap.Error(err))
 	}
-	k.update(func(s *state) { s.folder, s.looked = err, true })
+	n.update(func(s *state) { s.folder, s.looked = err, true })
 	return err
 }
 
 // due reports whether the folder has no backup since the last night. One from the future does not count: a clock was wrong.
-func (k *Nightly) due(t target) bool {
-	s := k.current()
+func (n *Nightly) due(t target) bool {
+	s := n.current()
 	if !s.tried.IsZero() && time.Since(s.tried) < retryAfter {
 		return false
 	}
 	list, err := t.list()
-	now := k.cfg.Peer.Now().In(alerts.ChinaTime)
+	now := n.cfg.Peer.Now().In(alerts.ChinaTime)
 	night := time.Date(now.Year(), now.Month(), now.Day(), nightHour, 0, 0, 0, alerts.ChinaTime)
 	if night.After(now) {
 		night = night.AddDate(0, 0, -1)
@@ -227,35 +227,35 @@ func (k *Nightly) due(t target) bool {
 }
 
 // BackUp makes a backup now, after one that is under way.
-func (k *Nightly) BackUp(ctx context.Context) (Result, error) {
+func (n *Nightly) BackUp(ctx context.Context) (Result, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(k.ctx, cancel)()
-	return k.backUp(ctx, func(target) bool { return true })
+	defer context.AfterFunc(n.ctx, cancel)()
+	return n.backUp(ctx, func(target) bool { return true })
 }
 
-func (k *Nightly) backUp(ctx context.Context, wanted func(target) bool) (Result, error) {
+func (n *Nightly) backUp(ctx context.Context, wanted func(target) bool) (Result, error) {
 	select {
-	case k.turn <- struct{}{}:
-		defer func() { <-k.turn }()
+	case n.turn <- struct{}{}:
+		defer func() { <-n.turn }()
 	case <-ctx.Done():
 		return Result{}, ctx.Err()
 	}
-	t, err := k.target()
+	t, err := n.target()
 	if err != nil || !wanted(t) {
 		return Result{}, err
 	}
 	began := time.Now()
-	r, err := k.writeBackup(ctx, t)
+	r, err := n.writeBackup(ctx, t)
 	if err = t.explain(err); ctx.Err() != nil || errors.Is(err, errNoFolder) {
 		return r, errors.Join(err, ctx.Err()) // look reports the folder, and the backup is made as soon as it is back
 	}
-	k.update(func(s *state) { s.tried, s.failed, s.lacks = began, err, r.Missing.Cells })
+	n.update(func(s *state) { s.tried, s.failed, s.lacks = began, err, r.Missing.Cells })
 	if err != nil {
-		k.log.Warn("backup failed", zap.Error(err))
+		n.log.Warn("backup failed", zap.Error(err))
 		return r, err
 	}
-	k.log.Info("backup written and checked", zap.String("file", r.File.Name), zap.Int64("bytes", r.File.Bytes),
+	n.log.Info("backup written and checked", zap.String("file", r.File.Name), zap.Int64("bytes", r.File.Bytes),
 		zap.Int("missing_texts", r.Missing.Texts), zap.Int("missing_photos", r.Missing.Photos))
-	return r, k.look(ctx)
+	return r, n.look(ctx)
 }

@@ -37,25 +37,25 @@ type target struct {
 }
 
 // manifest describes the station as it is now.
-func (k *Nightly) manifest(number int) Manifest {
+func (n *Nightly) manifest(number int) Manifest {
 	m := Manifest{
-		Version: manifestVersion, County: k.cfg.Self.County, Station: k.cfg.Self.Station, Number: number, At: k.cfg.Peer.Now(),
-		Voters: map[alerts.CellID][]alerts.StationID{}, Settings: k.current().station.Backup,
+		Version: manifestVersion, County: n.cfg.Self.County, Station: n.cfg.Self.Station, Number: number, At: n.cfg.Peer.Now(),
+		Voters: map[alerts.CellID][]alerts.StationID{}, Settings: n.current().station.Backup,
 	}
-	if key, err := release.ReadKey(k.cfg.ReleaseKey); err == nil { // without a usable one, upgrades are off
+	if key, err := release.ReadKey(n.cfg.ReleaseKey); err == nil { // without a usable one, upgrades are off
 		m.ReleaseKey = key.String()
 	}
-	for _, cell := range k.cfg.Peer.Cells() {
-		s, _ := k.cfg.Peer.Status(cell)
+	for _, cell := range n.cfg.Peer.Cells() {
+		s, _ := n.cfg.Peer.Status(cell)
 		m.Voters[cell] = s.Voters
 	}
 	return m
 }
 
-func (k *Nightly) missing() (m Missing) {
-	m.Texts, m.Photos = k.cfg.Missing()
-	if d := k.cfg.Peer.Directory(); d != nil {
-		here := k.cfg.Peer.Cells()
+func (n *Nightly) missing() (m Missing) {
+	m.Texts, m.Photos = n.cfg.Missing()
+	if d := n.cfg.Peer.Directory(); d != nil {
+		here := n.cfg.Peer.Cells()
 		for _, e := range d.Cells {
 			if d.CurrentCell(e.ID) == e.ID && !slices.Contains(here, e.ID) {
 				m.Cells = append(m.Cells, e.ID)
@@ -66,7 +66,7 @@ func (k *Nightly) missing() (m Missing) {
 }
 
 // writeBackup writes and checks the next backup, and then deletes the surplus.
-func (k *Nightly) writeBackup(ctx context.Context, t target) (Result, error) {
+func (n *Nightly) writeBackup(ctx context.Context, t target) (Result, error) {
 	list, err := t.list()
 	if err != nil {
 		return Result{}, err
@@ -77,19 +77,19 @@ func (k *Nightly) writeBackup(ctx context.Context, t target) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
-	m := k.manifest(newest(list).Number + 1)
-	m.Photos, m.Missing, m.Copies = len(photos), k.missing(), copiesOf(t.station)
-	for _, o := range k.cfg.Peer.Directory().Erasures() {
+	m := n.manifest(newest(list).Number + 1)
+	m.Photos, m.Missing, m.Copies = len(photos), n.missing(), copiesOf(t.station)
+	for _, o := range n.cfg.Peer.Directory().Erasures() {
 		m.Erasures = append(m.Erasures, o.Ref.Event)
 	}
 	err = t.seal(ctx, t.backupName(m.Number, m.At), t.recipients,
-		func(w io.Writer) error { return k.pack(w, t.station, m, photos) },
+		func(w io.Writer) error { return n.pack(w, t.station, m, photos) },
 		func(r io.Reader) error {
 			u, _, err := newUnpacker(r)
 			if err != nil {
 				return err
 			}
-			return u.all(skip, k.cfg.Check)
+			return u.all(skip, n.cfg.Check)
 		})
 	if err != nil {
 		return Result{}, err
@@ -103,7 +103,7 @@ func (k *Nightly) writeBackup(ctx context.Context, t target) (Result, error) {
 	return Result{Folder: t.dir, File: newest(list), Photos: m.Photos, Missing: m.Missing}, err
 }
 
-func (k *Nightly) pack(to io.Writer, station config.Station, m Manifest, photos []string) error {
+func (n *Nightly) pack(to io.Writer, station config.Station, m Manifest, photos []string) error {
 	files, err := find(station.Dir, slices.Concat(keyFiles, otherFiles)...)
 	if err != nil {
 		return err
@@ -120,7 +120,7 @@ func (k *Nightly) pack(to io.Writer, station config.Station, m Manifest, photos 
 		func() error { return p.bytes(config.StationFile, settings) },
 		func() error { return p.files(station.Dir, files) },
 		func() error { return p.copies(m.Copies) },
-		func() error { return p.snapshot(k.cfg.Snapshot) },
+		func() error { return p.snapshot(n.cfg.Snapshot) },
 		func() error { return p.files(station.Dir, photos) },
 	} {
 		if err := step(); err != nil {
@@ -141,21 +141,21 @@ type written struct {
 }
 
 // writeChanges brings the small files up to date. last is the newest backup.
-func (k *Nightly) writeChanges(ctx context.Context, t target, last File) error {
-	k.changesMu.Lock()
-	defer k.changesMu.Unlock()
-	if after := fmt.Sprint(t.station.Backup, last.Name); k.written.after != after {
-		k.written = written{after: after, erasures: map[alerts.Hash]bool{}}
+func (n *Nightly) writeChanges(ctx context.Context, t target, last File) error {
+	n.changesMu.Lock()
+	defer n.changesMu.Unlock()
+	if after := fmt.Sprint(t.station.Backup, last.Name); n.written.after != after {
+		n.written = written{after: after, erasures: map[alerts.Hash]bool{}}
 	}
-	return errors.Join(k.writeErasures(ctx, t), k.writeLatest(ctx, t, last.Number))
+	return errors.Join(n.writeErasures(ctx, t), n.writeLatest(ctx, t, last.Number))
 }
 
 // writeErasures writes each order to erase as the signed event that it is. None is ever deleted: a restored record may
 // lack an order that an older backup still needs.
-func (k *Nightly) writeErasures(ctx context.Context, t target) error {
+func (n *Nightly) writeErasures(ctx context.Context, t target) error {
 	due := map[alerts.Hash]bool{}
-	for _, o := range k.cfg.Peer.Directory().Erasures() {
-		if !k.written.erasures[o.Ref.Event] {
+	for _, o := range n.cfg.Peer.Directory().Erasures() {
+		if !n.written.erasures[o.Ref.Event] {
 			due[o.Ref.Event] = true
 		}
 	}
@@ -163,7 +163,7 @@ func (k *Nightly) writeErasures(ctx context.Context, t target) error {
 		return nil
 	}
 	var orders []alerts.Event
-	err := k.cfg.Peer.EntriesNaming(ctx, k.cfg.Peer.HomeCell(), string(alerts.KindTextsErased), func(e alerts.Entry) {
+	err := n.cfg.Peer.EntriesNaming(ctx, n.cfg.Peer.HomeCell(), string(alerts.KindTextsErased), func(e alerts.Entry) {
 		if due[e.Event.ID] {
 			orders = append(orders, e.Event)
 		}
@@ -178,14 +178,14 @@ func (k *Nightly) writeErasures(ctx context.Context, t target) error {
 		if err != nil {
 			return err
 		}
-		k.written.erasures[e.ID] = true
+		n.written.erasures[e.ID] = true
 	}
 	return nil
 }
 
 // writeLatest writes the keyFiles, the people and the voters, if they have changed.
-func (k *Nightly) writeLatest(ctx context.Context, t target, number int) error {
-	everybody, err := k.cfg.People()
+func (n *Nightly) writeLatest(ctx context.Context, t target, number int) error {
+	everybody, err := n.cfg.People()
 	if err != nil {
 		return err
 	}
@@ -193,9 +193,9 @@ func (k *Nightly) writeLatest(ctx context.Context, t target, number int) error {
 	if err != nil {
 		return err
 	}
-	m := k.manifest(number)
+	m := n.manifest(number)
 	keys, rest := fingerprint(t.station.Dir, files), fmt.Sprint(m.Voters, m.ReleaseKey)
-	if keys == k.written.keys && rest == k.written.rest && bytes.Equal(everybody, k.written.people) {
+	if keys == n.written.keys && rest == n.written.rest && bytes.Equal(everybody, n.written.people) {
 		return nil
 	}
 	err = t.seal(ctx, t.owner+latestSuffix, t.recipients,
@@ -207,7 +207,7 @@ func (k *Nightly) writeLatest(ctx context.Context, t target, number int) error {
 			if err := errors.Join(p.bytes(people.RestoredFile, everybody), p.files(t.station.Dir, files)); err != nil {
 				return err
 			}
-			if now, _ := k.cfg.People(); !bytes.Equal(now, everybody) {
+			if now, _ := n.cfg.People(); !bytes.Equal(now, everybody) {
 				return errOvertaken
 			}
 			return p.w.Close()
@@ -220,7 +220,7 @@ func (k *Nightly) writeLatest(ctx context.Context, t target, number int) error {
 			return u.files(skip)
 		})
 	if err == nil {
-		k.written.keys, k.written.rest, k.written.people = keys, rest, everybody
+		n.written.keys, n.written.rest, n.written.people = keys, rest, everybody
 	}
 	if errors.Is(err, errOvertaken) {
 		return nil

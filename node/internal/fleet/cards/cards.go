@@ -65,21 +65,21 @@ func ownerOf(c access.Card) alerts.PersonID {
 
 // CardCounts reports whether the station by signed a card while it was in service. Without a list of that station, or for a
 // device that has signed in here before, the card's date decides.
-func (l *Issued) CardCounts(c access.Card, by alerts.StationID) bool {
-	notice, gone := l.cfg.Keyring.Revocation(by)
+func (is *Issued) CardCounts(c access.Card, by alerts.StationID) bool {
+	notice, gone := is.cfg.Keyring.Revocation(by)
 	if !gone {
 		return true
 	}
-	listed, hasList := l.listOf(by)
+	listed, hasList := is.listOf(by)
 	if listed[mark(ownerOf(c), c.Device)] {
 		return true
 	}
-	seen := slices.ContainsFunc(l.cfg.Devices.Of(ownerOf(c)), func(d access.Device) bool { return d.ID == c.Device })
+	seen := slices.ContainsFunc(is.cfg.Devices.Of(ownerOf(c)), func(d access.Device) bool { return d.ID == c.Device })
 	return (seen || !hasList) && c.LetIn().Unix() <= notice.At
 }
 
 // listOf returns the marks that a station has listed, recorded or not.
-func (l *Issued) listOf(s alerts.StationID) (listed map[alerts.Hash]bool, hasList bool) {
+func (is *Issued) listOf(s alerts.StationID) (listed map[alerts.Hash]bool, hasList bool) {
 	listed = map[alerts.Hash]bool{}
 	note := func(e *alerts.Event) {
 		if b, ok := e.Body.(*alerts.CardsSigned); ok && e.Station == s {
@@ -89,10 +89,10 @@ func (l *Issued) listOf(s alerts.StationID) (listed map[alerts.Hash]bool, hasLis
 			}
 		}
 	}
-	for _, e := range l.cfg.Peer.PendingOf(l.cfg.Peer.HomeCell()) { // first: what is recorded meanwhile is in the log
+	for _, e := range is.cfg.Peer.PendingOf(is.cfg.Peer.HomeCell()) { // first: what is recorded meanwhile is in the log
 		note(&e)
 	}
-	if d := l.cfg.Peer.Directory(); d != nil {
+	if d := is.cfg.Peer.Directory(); d != nil {
 		for k := range d.Log {
 			note(&d.Log[k].Event)
 		}
@@ -101,57 +101,57 @@ func (l *Issued) listOf(s alerts.StationID) (listed map[alerts.Hash]bool, hasLis
 }
 
 // ListCard lists a card that this station has just signed. It waits for no disk and no other station.
-func (l *Issued) ListCard(c access.Card) {
-	if l.cfg.Self.Kind.Trusted() {
+func (is *Issued) ListCard(c access.Card) {
+	if is.cfg.Self.Kind.Trusted() {
 		return
 	}
-	l.mu.Lock()
-	l.waiting = append(l.waiting, mark(ownerOf(c), c.Device))
-	l.mu.Unlock()
-	l.Tick()
+	is.mu.Lock()
+	is.waiting = append(is.waiting, mark(ownerOf(c), c.Device))
+	is.mu.Unlock()
+	is.Tick()
 }
 
 // Tick lists what waits, once every station can read it. A box's first list has all devices that it knows: an older program may
 // have signed their cards.
-func (l *Issued) Tick() {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.begun && len(l.waiting) == 0 || !l.mayList() {
+func (is *Issued) Tick() {
+	is.mu.Lock()
+	defer is.mu.Unlock()
+	if is.begun && len(is.waiting) == 0 || !is.mayList() {
 		return
 	}
-	listed, hasList := l.listOf(l.cfg.Self.Station)
-	marks := slices.DeleteFunc(slices.Clone(l.waiting), func(h alerts.Hash) bool { return listed[h] })
+	listed, hasList := is.listOf(is.cfg.Self.Station)
+	marks := slices.DeleteFunc(slices.Clone(is.waiting), func(h alerts.Hash) bool { return listed[h] })
 	if !hasList {
-		devices, _ := l.cfg.Devices.All()
+		devices, _ := is.cfg.Devices.All()
 		for _, d := range devices {
 			marks = append(marks, mark(d.Person, d.ID))
 		}
 	}
 	for len(marks) > 0 || !hasList {
 		n := min(len(marks), alerts.MaxCardsSigned)
-		if !l.submitLocked(marks[:n:n]) {
+		if !is.submitLocked(marks[:n:n]) {
 			return
 		}
 		marks, hasList = marks[n:], true
-		l.waiting = marks
+		is.waiting = marks
 	}
-	l.begun, l.waiting = true, nil
+	is.begun, is.waiting = true, nil
 }
 
 // mayList waits until the box knows a post or centre: just after its start it knows nobody, and so nobody who is older.
-func (l *Issued) mayList() bool {
-	if l.cfg.Self.Kind.Trusted() || !l.cfg.County.Understands(alerts.FormatRights) {
+func (is *Issued) mayList() bool {
+	if is.cfg.Self.Kind.Trusted() || !is.cfg.County.Understands(alerts.FormatRights) {
 		return false
 	}
-	return slices.ContainsFunc(l.cfg.County.Stations(), func(s api.StationInfo) bool { return s.Kind.Trusted() })
+	return slices.ContainsFunc(is.cfg.County.Stations(), func(s api.StationInfo) bool { return s.Kind.Trusted() })
 }
 
-func (l *Issued) submitLocked(marks []alerts.Hash) bool {
+func (is *Issued) submitLocked(marks []alerts.Hash) bool {
 	b := &alerts.CardsSigned{Cards: marks}
-	_, err := l.cfg.Door.Make(alerts.Event{Cell: l.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Kind: b.Kind(), Body: b})
-	if err != nil && !l.failing {
-		l.cfg.Log.Warn("signed cards not listed in the record; retrying", zap.Error(err))
+	_, err := is.cfg.Door.Make(alerts.Event{Cell: is.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Kind: b.Kind(), Body: b})
+	if err != nil && !is.failing {
+		is.cfg.Log.Warn("signed cards not listed in the record; retrying", zap.Error(err))
 	}
-	l.failing = err != nil
+	is.failing = err != nil
 	return err == nil
 }

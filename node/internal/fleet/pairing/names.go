@@ -113,7 +113,7 @@ func (n *names) exchange() {
 }
 
 // ExchangeNames keeps the other posts and centres informed of this one's advertised name, and learns theirs, until stop is called.
-func (d *Office) ExchangeNames() (stop func() error) {
+func (o *Office) ExchangeNames() (stop func() error) {
 	stopped := make(chan struct{})
 	var running sync.WaitGroup
 	running.Go(func() {
@@ -122,7 +122,7 @@ func (d *Office) ExchangeNames() (stop func() error) {
 			case <-stopped:
 				return
 			case <-time.After(tellAgain):
-				d.names.exchange()
+				o.names.exchange()
 			}
 		}
 	})

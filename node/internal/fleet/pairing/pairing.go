@@ -78,11 +78,11 @@ type Office struct {
 
 // New returns a desk. It starts nothing.
 func New(cfg Config) *Office {
-	d := &Office{cfg: cfg, gate: newGate(), names: newNames(cfg), passedOn: make(chan struct{}, maxPassedOn)}
+	o := &Office{cfg: cfg, gate: newGate(), names: newNames(cfg), passedOn: make(chan struct{}, maxPassedOn)}
 	if cfg.Authority != nil {
-		d.registrar = newRegistrar(cfg)
+		o.registrar = newRegistrar(cfg)
 	}
-	return d
+	return o
 }
 
 // request is what a post asks the authority: Box and Source for a box, the rest for an admin.
@@ -103,26 +103,26 @@ type decision struct {
 }
 
 // ServeBox answers a box that is no station yet.
-func (d *Office) ServeBox(c net.Conn) {
+func (o *Office) ServeBox(c net.Conn) {
 	defer c.Close()
 	source := sourceOf(c.RemoteAddr())
-	if !d.gate.enter(source, time.Now()) {
+	if !o.gate.enter(source, time.Now()) {
 		return
 	}
-	defer d.gate.leave(source)
+	defer o.gate.leave(source)
 	trust.ServePairing(c, func(raw []byte) ([]byte, error) {
-		if _, err := trust.OpenBoxRequest(raw, d.cfg.Self); err != nil {
+		if _, err := trust.OpenBoxRequest(raw, o.cfg.Self); err != nil {
 			return nil, err
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), passOnTimeout)
 		defer cancel()
 		select {
-		case d.passedOn <- struct{}{}:
-			defer func() { <-d.passedOn }()
+		case o.passedOn <- struct{}{}:
+			defer func() { <-o.passedOn }()
 		case <-ctx.Done():
 			return nil, trust.ErrBusy
 		}
-		answer, err := d.ask(ctx, request{Box: raw, Source: source})
+		answer, err := o.ask(ctx, request{Box: raw, Source: source})
 		if errors.Is(err, trust.ErrNoAuthority) {
 			return nil, nil
 		}
@@ -132,18 +132,18 @@ func (d *Office) ServeBox(c net.Conn) {
 
 // Pair approves the box that shows a code for a planned station. The box gets its certificate when it next asks. Errors are
 // *api.Problem.
-func (d *Office) Pair(ctx context.Context, by alerts.Subject, p api.PairRequest) (api.Paired, error) {
+func (o *Office) Pair(ctx context.Context, by alerts.Subject, p api.PairRequest) (api.Paired, error) {
 	code, ok := parseCode(p.Code)
 	if !ok {
 		return api.Paired{}, notACode().problem()
 	}
 	var out decision
-	answer, err := d.ask(ctx, request{Code: code, Station: p.Station, By: by.Person})
+	answer, err := o.ask(ctx, request{Code: code, Station: p.Station, By: by.Person})
 	if err == nil {
 		err = wire.Tolerant.Unmarshal(answer, &out)
 	}
 	if err != nil {
-		d.cfg.Log.Warn("could not ask the authority to pair a box", zap.Error(err))
+		o.cfg.Log.Warn("could not ask the authority to pair a box", zap.Error(err))
 		problem := noAuthority().problem()
 		problem.Header = http.Header{"Retry-After": {"10"}}
 		return api.Paired{}, problem
@@ -155,30 +155,30 @@ func (d *Office) Pair(ctx context.Context, by alerts.Subject, p api.PairRequest)
 }
 
 // AskToRetire takes a request of package retirement to the authority.
-func (d *Office) AskToRetire(ctx context.Context, raw []byte) ([]byte, error) {
-	return d.ask(ctx, request{Retire: raw})
+func (o *Office) AskToRetire(ctx context.Context, raw []byte) ([]byte, error) {
+	return o.ask(ctx, request{Retire: raw})
 }
 
 // ask asks the authority, here or at another station.
-func (d *Office) ask(ctx context.Context, r request) ([]byte, error) {
-	if d.registrar != nil {
-		return d.registrar.answer(d.cfg.Self, r)
+func (o *Office) ask(ctx context.Context, r request) ([]byte, error) {
+	if o.registrar != nil {
+		return o.registrar.answer(o.cfg.Self, r)
 	}
 	b, err := wire.Canonical.Marshal(r)
 	if err != nil {
 		return nil, err
 	}
-	return d.cfg.Peer.AskAuthority(ctx, b)
+	return o.cfg.Peer.AskAuthority(ctx, b)
 }
 
 // AnswerPost answers another post or centre.
-func (d *Office) AnswerPost(from alerts.StationID, raw []byte) ([]byte, error) {
-	if d.registrar == nil {
+func (o *Office) AnswerPost(from alerts.StationID, raw []byte) ([]byte, error) {
+	if o.registrar == nil {
 		return nil, trust.ErrNoAuthority
 	}
 	var r request
 	if err := wire.Tolerant.Unmarshal(raw, &r); err != nil {
 		return nil, err
 	}
-	return d.registrar.answer(from, r)
+	return o.registrar.answer(from, r)
 }

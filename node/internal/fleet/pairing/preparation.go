@@ -40,17 +40,17 @@ func Addresses(first []string, members []gossip.Member, names Advertised, keyrin
 }
 
 // Preparation returns the file for all boxes of the county. Errors are *api.Problem.
-func (d *Office) Preparation() ([]byte, error) {
-	names := d.names.known()
-	names[d.cfg.Self] = d.cfg.Station.Advertised()
-	addrs := Addresses([]string{names[d.cfg.Self]}, d.cfg.Peer.Members(), names, d.cfg.Keyring)
+func (o *Office) Preparation() ([]byte, error) {
+	names := o.names.known()
+	names[o.cfg.Self] = o.cfg.Station.Advertised()
+	addrs := Addresses([]string{names[o.cfg.Self]}, o.cfg.Peer.Members(), names, o.cfg.Keyring)
 	if len(addrs) == 0 {
 		return nil, api.ProblemOf(http.StatusConflict, "no_address", ErrNoAddress)
 	}
-	p, err := trust.NewPreparation(d.cfg.Root, addrs)
+	p, err := trust.NewPreparation(o.cfg.Root, addrs)
 	if err != nil {
 		return nil, api.ProblemOf(http.StatusConflict, "no_address", err)
 	}
-	p.Title = d.cfg.County.Title()
+	p.Title = o.cfg.County.Title()
 	return p.JSON(), nil
 }

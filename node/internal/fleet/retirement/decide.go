@@ -33,24 +33,24 @@ type knownBox struct {
 	retired trust.Reason       // zero: it is in service
 }
 
-func (d *Office) decide(via alerts.StationID, r request) (api.Retirement, *api.Problem) {
-	d.cfg.County.CatchUp()
-	if p, known := d.cfg.People.Person(r.By); !known || !p.Has(alerts.Admin) {
+func (o *Office) decide(via alerts.StationID, r request) (api.Retirement, *api.Problem) {
+	o.cfg.County.CatchUp()
+	if p, known := o.cfg.People.Person(r.By); !known || !p.Has(alerts.Admin) {
 		return api.Retirement{}, notAdmin()
 	}
 	if r.Do != nil {
-		if refused := d.retire(via, r); refused != nil {
+		if refused := o.retire(via, r); refused != nil {
 			return api.Retirement{}, refused
 		}
 	}
-	b, refused := d.find(r.Box)
+	b, refused := o.find(r.Box)
 	if refused != nil {
 		return api.Retirement{}, refused
 	}
-	out := d.describe(b)
+	out := o.describe(b)
 	if r.Do == nil {
-		_, refused = d.checkVoters(b)
-		if refused = cmp.Or(d.checkCount(b), refused); refused != nil {
+		_, refused = o.checkVoters(b)
+		if refused = cmp.Or(o.checkCount(b), refused); refused != nil {
 			out.Obstacle = &api.Trouble{Code: refused.Code, Text: alerts.Text{Zh: refused.Zh, En: refused.Detail}}
 		}
 	}
@@ -58,42 +58,42 @@ func (d *Office) decide(via alerts.StationID, r request) (api.Retirement, *api.P
 }
 
 // find returns a box by its id. The certificate says whether it is a post: an admin can change the list.
-func (d *Office) find(id alerts.StationID) (knownBox, *api.Problem) {
-	who, known := d.cfg.Keyring.Who(id)
+func (o *Office) find(id alerts.StationID) (knownBox, *api.Problem) {
+	who, known := o.cfg.Keyring.Who(id)
 	if !known {
 		return knownBox{}, noBox()
 	}
-	notice, _ := d.cfg.Keyring.Revocation(id)
-	b := knownBox{id: id, name: cmp.Or(d.cfg.County.Entry(id).Name, who.Name), member: d.member(id), retired: notice.Reason}
-	for _, s := range d.cfg.Health().Stations {
+	notice, _ := o.cfg.Keyring.Revocation(id)
+	b := knownBox{id: id, name: cmp.Or(o.cfg.County.Entry(id).Name, who.Name), member: o.member(id), retired: notice.Reason}
+	for _, s := range o.cfg.Health().Stations {
 		if s.ID == id {
 			b.name, b.report = s.Name, s.Report
 		}
 	}
-	if who.Kind.Trusted() || id == d.cfg.Self {
+	if who.Kind.Trusted() || id == o.cfg.Self {
 		return knownBox{}, notABox(b.name)
 	}
 	return b, nil
 }
 
-func (d *Office) member(id alerts.StationID) gossip.Member {
-	all := d.cfg.Peer.Members()
+func (o *Office) member(id alerts.StationID) gossip.Member {
+	all := o.cfg.Peer.Members()
 	if k := slices.IndexFunc(all, func(m gossip.Member) bool { return m.Station == id }); k >= 0 {
 		return all[k]
 	}
 	return gossip.Member{}
 }
 
-func (d *Office) retire(via alerts.StationID, r request) *api.Problem {
+func (o *Office) retire(via alerts.StationID, r request) *api.Problem {
 	why, known := map[string]trust.Reason{"replace": trust.Replaced, "expel": trust.Expelled}[r.Do.How]
 	if !known {
 		return unknownWay()
 	}
-	if !d.retiring.TryLock() {
+	if !o.retiring.TryLock() {
 		return oneAtATime()
 	}
-	defer d.retiring.Unlock()
-	b, refused := d.find(r.Box)
+	defer o.retiring.Unlock()
+	b, refused := o.find(r.Box)
 	switch {
 	case refused != nil:
 		return refused
@@ -102,14 +102,14 @@ func (d *Office) retire(via alerts.StationID, r request) *api.Problem {
 	case b.retired == trust.Expelled, b.retired != 0 && why == trust.Replaced:
 		return nil
 	}
-	if refused := d.checkCount(b); refused != nil {
+	if refused := o.checkCount(b); refused != nil {
 		return refused
 	}
-	if refused := d.releaseVotes(b); refused != nil {
+	if refused := o.releaseVotes(b); refused != nil {
 		return refused
 	}
-	log := d.cfg.Log.With(zap.String("station", string(b.id)), zap.Stringer("reason", why), zap.String("admin", string(r.By)), zap.String("at", string(via)))
-	if err := d.revoke(b, why, r.By); err != nil {
+	log := o.cfg.Log.With(zap.String("station", string(b.id)), zap.Stringer("reason", why), zap.String("admin", string(r.By)), zap.String("at", string(via)))
+	if err := o.revoke(b, why, r.By); err != nil {
 		log.Error("could not retire a box", zap.Error(err))
 		return failed(err)
 	}
@@ -122,9 +122,9 @@ func plain(name string) string { return strings.Join(strings.Fields(width.Fold.S
 
 // checkCount counts the revocations themselves, so that neither a restart nor a restore begins the day again. They are dated by
 // this machine's clock, which may have been set back since.
-func (d *Office) checkCount(b knownBox) *api.Problem {
+func (o *Office) checkCount(b knownBox) *api.Problem {
 	var ages []time.Duration
-	for _, n := range d.cfg.Keyring.Revocations() {
+	for _, n := range o.cfg.Keyring.Revocations() {
 		age := time.Since(time.Unix(n.At, 0))
 		if n.Reason != trust.Left && n.Station != b.id && age.Abs() < day {
 			ages = append(ages, age)
@@ -138,8 +138,8 @@ func (d *Office) checkCount(b knownBox) *api.Problem {
 }
 
 // revoke signs the revocation and puts it in force here, from where it spreads. An expelled box has the gossip key, so that changes.
-func (d *Office) revoke(b knownBox, why trust.Reason, by alerts.PersonID) error {
-	notice, err := d.cfg.Authority.Revoke(b.id, why)
+func (o *Office) revoke(b knownBox, why trust.Reason, by alerts.PersonID) error {
+	notice, err := o.cfg.Authority.Revoke(b.id, why)
 	if err != nil {
 		return err
 	}
@@ -148,20 +148,20 @@ func (d *Office) revoke(b knownBox, why trust.Reason, by alerts.PersonID) error 
 	switch {
 	case why == trust.Expelled:
 		how = changes.BoxExpelled
-		if key, _, err = d.cfg.Authority.RotateKey(true); err != nil {
+		if key, _, err = o.cfg.Authority.RotateKey(true); err != nil {
 			return err
 		}
 	case b.member.Alive:
 		how = changes.BoxReset
 	}
 	// The event comes first, or the scheduler would record the expulsion without its admin.
-	noteErr := d.cfg.Door.MakeAndWait(context.Background(), alerts.Event{
-		Cell: d.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Client: how.Client(b.id, by),
+	noteErr := o.cfg.Door.MakeAndWait(context.Background(), alerts.Event{
+		Cell: o.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Client: how.Client(b.id, by),
 		Kind: alerts.KindStationExpelled, Body: &alerts.StationExpelled{Station: b.id, Revocation: notice},
 	})
-	_, err = d.cfg.Keyring.ApplyRevocation(notice)
+	_, err = o.cfg.Keyring.ApplyRevocation(notice)
 	if key != nil {
-		isNew, keyErr := d.cfg.Keys.Apply(key)
+		isNew, keyErr := o.cfg.Keys.Apply(key)
 		if keyErr == nil && !isNew {
 			keyErr = errors.New("the box is expelled, but the county has a later gossip key than this authority; run hive keys rotate --urgent")
 		}

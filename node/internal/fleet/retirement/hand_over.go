@@ -71,7 +71,7 @@ type greeting struct {
 	Revocation []byte `cbor:"1,keyasint,omitempty"` // of the caller
 }
 
-// offer offers items of one cell.
+// offer names or carries items of one cell.
 type offer struct {
 	Cell  alerts.CellID `cbor:"1,keyasint"`
 	Items []item        `cbor:"2,keyasint"`

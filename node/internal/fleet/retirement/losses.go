@@ -12,8 +12,8 @@ import (
 )
 
 // describe says what each way that is still open would take away.
-func (d *Office) describe(b knownBox) api.Retirement {
-	out := api.Retirement{Station: b.id, Place: d.cfg.County.Entry(b.id).ID, Name: b.name, Alive: b.member.Alive, Former: d.formerBoxes(b.id)}
+func (o *Office) describe(b knownBox) api.Retirement {
+	out := api.Retirement{Station: b.id, Place: o.cfg.County.Entry(b.id).ID, Name: b.name, Alive: b.member.Alive, Former: o.formerBoxes(b.id)}
 	switch {
 	case b.retired != 0:
 		out.Retired = b.retired.String()
@@ -22,22 +22,22 @@ func (d *Office) describe(b knownBox) api.Retirement {
 			"This box has not connected since it was paired. That pairing becomes void, and you can pair again.")}
 		out.Expel = slices.Clone(out.Replace)
 	default:
-		place := d.lostAtPlace(b)
+		place := o.lostAtPlace(b)
 		out.Replace = slices.Concat(place, lostByReplacing(b))
 		out.Expel = place
 	}
 	if b.retired != trust.Expelled {
-		out.Expel = append(out.Expel, d.lostByExpelling(b)...)
-		out.Unrung = d.cfg.People.Unrung(people.Prospect{Expel: b.id})
+		out.Expel = append(out.Expel, o.lostByExpelling(b)...)
+		out.Unrung = o.cfg.People.Unrung(people.Prospect{Expel: b.id})
 	}
 	return out
 }
 
 // formerBoxes returns the boxes of the same place that are out of service but not expelled, the latest first.
-func (d *Office) formerBoxes(id alerts.StationID) (out []api.FormerBox) {
-	place := d.cfg.County.Entry(id).ID
-	for _, n := range d.cfg.Keyring.Revocations() {
-		samePlace := n.Station == id || place != "" && d.cfg.County.Entry(n.Station).ID == place
+func (o *Office) formerBoxes(id alerts.StationID) (out []api.FormerBox) {
+	place := o.cfg.County.Entry(id).ID
+	for _, n := range o.cfg.Keyring.Revocations() {
+		samePlace := n.Station == id || place != "" && o.cfg.County.Entry(n.Station).ID == place
 		if samePlace && n.Reason != trust.Expelled {
 			out = append(out, api.FormerBox{Station: n.Station, At: alerts.Stamp(time.Unix(n.At, 0))})
 		}
@@ -47,10 +47,10 @@ func (d *Office) formerBoxes(id alerts.StationID) (out []api.FormerBox) {
 }
 
 // lostAtPlace is what the village lacks until it has a box again.
-func (d *Office) lostAtPlace(b knownBox) []alerts.Text {
+func (o *Office) lostAtPlace(b knownBox) []alerts.Text {
 	out := []alerts.Text{alerts.Textf("配上新设备之前，%s没有站点屏可用。人员名单和已上报的事都保留。",
 		"%s has no kiosk until a box is paired with it. Its people and the reports that the county has are kept.", b.name)}
-	if d.cfg.County.Entry(b.id).ID == "" {
+	if o.cfg.County.Entry(b.id).ID == "" {
 		out = append(out, alerts.Textf("它还没有存进“村庄站点”名单，会从本页消失。要再配对，请先在那里添加它。",
 			"It is not saved in the list of villages and stations, and will vanish from this page. Add it there before you pair again."))
 	}
@@ -60,7 +60,7 @@ func (d *Office) lostAtPlace(b knownBox) []alerts.Text {
 	if b.report != nil && b.report.Loudspeaker != api.DeviceNone {
 		out = append(out, alerts.Textf("它接的大喇叭不再广播。", "Its loudspeaker falls silent."))
 	}
-	if names := d.cfg.InputsAt(b.id); len(names) > 0 {
+	if names := o.cfg.InputsAt(b.id); len(names) > 0 {
 		out = append(out, alerts.Textf("接在它上面的这些设备不能报警了：%s。请在“设备接入”里改到别的站点，或等新设备装好后重新测试。",
 			"These inputs can raise nothing: %s. Move them to another station under Inputs, or test them again with the next box.",
 			alerts.Text{Zh: strings.Join(names, "、"), En: strings.Join(names, ", ")}))
@@ -83,7 +83,7 @@ func lostByReplacing(b knownBox) (out []alerts.Text) {
 		"Phones that enrolled there keep working. Those that enrolled while it was cut off need a new invitation."))
 }
 
-func (d *Office) lostByExpelling(b knownBox) []alerts.Text {
+func (o *Office) lostByExpelling(b knownBox) []alerts.Text {
 	wipe := alerts.Textf("它一联网就会清空自己。在那之前，拿到它的人可能看到里面的姓名、电话和报警。",
 		"It wipes itself as soon as it is online. Until then, whoever has it may read its names, numbers and reports.")
 	if b.older() {
@@ -91,7 +91,7 @@ func (d *Office) lostByExpelling(b knownBox) []alerts.Text {
 			"It runs an older release, which never wipes itself. Whoever has it may read its names, numbers and reports.")
 	}
 	phones := alerts.Textf("在它那里登记的手机都不能再登录，要重新邀请。", "Phones that enrolled there no longer sign in, and need a new invitation.")
-	if n := d.cfg.People.CountAt(b.id); n > 0 {
+	if n := o.cfg.People.CountAt(b.id); n > 0 {
 		phones = alerts.Textf("%s那里共有 %d 人。", "%s People who belong there: %d.", phones, n)
 	}
 	return []alerts.Text{

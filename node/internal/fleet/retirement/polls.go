@@ -27,28 +27,28 @@ type cellVoters struct {
 }
 
 // poll asks stations at the same time, and returns their answers in order. That of a silent one is empty.
-func (d *Office) poll(q question, to ...alerts.StationID) []cellVoters {
+func (o *Office) poll(q question, to ...alerts.StationID) []cellVoters {
 	answers := make([]cellVoters, len(to))
 	var asking sync.WaitGroup
 	for k, s := range to {
-		asking.Go(func() { answers[k], _ = d.calls.Ask(context.Background(), s, q) })
+		asking.Go(func() { answers[k], _ = o.calls.Ask(context.Background(), s, q) })
 	}
 	asking.Wait()
 	return answers
 }
 
-func (d *Office) serve(q question) cellVoters {
-	if q.Release != "" && !d.isPost(q.Release) {
-		d.cfg.Peer.ReleaseVoter(q.Cell, q.Release)
+func (o *Office) serve(q question) cellVoters {
+	if q.Release != "" && !o.isPost(q.Release) {
+		o.cfg.Peer.ReleaseVoter(q.Cell, q.Release)
 	}
-	status, _ := d.cfg.Peer.Status(q.Cell)
+	status, _ := o.cfg.Peer.Status(q.Cell)
 	if status.Err != nil {
 		return cellVoters{}
 	}
 	return cellVoters{Leader: status.Leader, Voters: status.Voters}
 }
 
-func (d *Office) isPost(s alerts.StationID) bool {
-	kind, _ := d.cfg.Keyring.Kind(s)
+func (o *Office) isPost(s alerts.StationID) bool {
+	kind, _ := o.cfg.Keyring.Kind(s)
 	return kind.Trusted()
 }

@@ -66,10 +66,10 @@ type Office struct {
 
 // New returns a desk. It starts nothing.
 func New(cfg Config) *Office {
-	d := &Office{cfg: cfg}
-	d.calls = meshcall.New(meshcall.Config{Self: cfg.Self, Peer: cfg.Peer, Trusted: d.isPost, Topic: votersTopic, Again: askAgain},
-		func(q question, reply func(cellVoters)) { reply(d.serve(q)) })
-	return d
+	o := &Office{cfg: cfg}
+	o.calls = meshcall.New(meshcall.Config{Self: cfg.Self, Peer: cfg.Peer, Trusted: o.isPost, Topic: votersTopic, Again: askAgain},
+		func(q question, reply func(cellVoters)) { reply(o.serve(q)) })
+	return o
 }
 
 // request is what a post asks the authority.
@@ -86,44 +86,44 @@ type answer struct {
 }
 
 // Preview says what retiring a box would take away, or why it cannot be done now. Errors are *api.Problem.
-func (d *Office) Preview(ctx context.Context, by alerts.Subject, box alerts.StationID) (api.Retirement, error) {
-	return d.ask(ctx, request{By: by.Person, Box: box})
+func (o *Office) Preview(ctx context.Context, by alerts.Subject, box alerts.StationID) (api.Retirement, error) {
+	return o.ask(ctx, request{By: by.Person, Box: box})
 }
 
 // Retire revokes a box. Asking again changes nothing. Errors are *api.Problem.
-func (d *Office) Retire(ctx context.Context, by alerts.Subject, box alerts.StationID, do api.RetireRequest) (api.Retirement, error) {
-	return d.ask(ctx, request{By: by.Person, Box: box, Do: &do})
+func (o *Office) Retire(ctx context.Context, by alerts.Subject, box alerts.StationID, do api.RetireRequest) (api.Retirement, error) {
+	return o.ask(ctx, request{By: by.Person, Box: box, Do: &do})
 }
 
-func (d *Office) ask(ctx context.Context, r request) (api.Retirement, error) {
+func (o *Office) ask(ctx context.Context, r request) (api.Retirement, error) {
 	var out answer
 	raw, _ := json.Marshal(r) // these types always encode
-	raw, err := d.cfg.Ask(ctx, raw)
+	raw, err := o.cfg.Ask(ctx, raw)
 	if err == nil {
 		err = json.Unmarshal(raw, &out) // fails on an older authority's answer, which is a refusal to pair
 	}
 	switch {
 	case err != nil:
-		d.cfg.Log.Warn("could not ask the authority about retiring a box", zap.Error(err))
+		o.cfg.Log.Warn("could not ask the authority about retiring a box", zap.Error(err))
 		return out.Box, api.NewProblem(http.StatusServiceUnavailable, "no_authority",
 			"the post or centre that holds the county's authority does not answer", "check that it runs this version and can be reached, and try again")
 	case out.Problem != nil:
 		return out.Box, out.Problem
 	case out.Revocation != nil:
-		_, _ = d.cfg.Keyring.ApplyRevocation(out.Revocation) // it also comes by the usual exchange
+		_, _ = o.cfg.Keyring.ApplyRevocation(out.Revocation) // it also comes by the usual exchange
 	}
 	return out.Box, nil
 }
 
 // Answer decides a request that came by way of a post or centre. It needs the authority.
-func (d *Office) Answer(via alerts.StationID, raw []byte) ([]byte, error) {
+func (o *Office) Answer(via alerts.StationID, raw []byte) ([]byte, error) {
 	var r request
 	if err := json.Unmarshal(raw, &r); err != nil {
 		return nil, err
 	}
 	var out answer
-	out.Box, out.Problem = d.decide(via, r)
-	notice, _ := d.cfg.Keyring.Revocation(out.Box.Station)
+	out.Box, out.Problem = o.decide(via, r)
+	notice, _ := o.cfg.Keyring.Revocation(out.Box.Station)
 	out.Revocation = notice.Signed()
 	return json.Marshal(out)
 }

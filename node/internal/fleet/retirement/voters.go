@@ -23,9 +23,9 @@ type voteRelease struct {
 }
 
 // releaseVotes returns nil once every cell keeps its majority without the box.
-func (d *Office) releaseVotes(b knownBox) *api.Problem {
+func (o *Office) releaseVotes(b knownBox) *api.Problem {
 	for begin := time.Now(); ; time.Sleep(releaseEvery) {
-		open, refused := d.checkVoters(b)
+		open, refused := o.checkVoters(b)
 		if refused != nil || len(open) == 0 {
 			return refused
 		}
@@ -37,19 +37,19 @@ func (d *Office) releaseVotes(b knownBox) *api.Problem {
 		}
 		for _, h := range open {
 			if h.leader != "" {
-				d.poll(question{Cell: h.cell, Release: b.id}, h.leader)
+				o.poll(question{Cell: h.cell, Release: b.id}, h.leader)
 			}
 		}
 	}
 }
 
 // checkVoters returns what the box has to hand over, or why a cell cannot do without it. It changes nothing.
-func (d *Office) checkVoters(b knownBox) (open []voteRelease, _ *api.Problem) {
+func (o *Office) checkVoters(b knownBox) (open []voteRelease, _ *api.Problem) {
 	if b.retired != 0 {
 		return nil, nil
 	}
-	for _, cell := range d.cellsOf(b.id) {
-		now := d.votersOf(cell)
+	for _, cell := range o.cellsOf(b.id) {
+		now := o.votersOf(cell)
 		if len(now.Voters) == 0 {
 			return nil, votersUnknown(cell)
 		}
@@ -57,26 +57,26 @@ func (d *Office) checkVoters(b knownBox) (open []voteRelease, _ *api.Problem) {
 			continue
 		}
 		// A box that was revoked a moment ago is still among the voters, and counts only towards the size of their majority.
-		others := slices.DeleteFunc(slices.Clone(now.Voters), func(s alerts.StationID) bool { return s == b.id || d.cfg.Peer.IsRevoked(s) })
-		silent := d.silentAmong(others, cell)
+		others := slices.DeleteFunc(slices.Clone(now.Voters), func(s alerts.StationID) bool { return s == b.id || o.cfg.Peer.IsRevoked(s) })
+		silent := o.silentAmong(others, cell)
 		left := len(others) - len(silent)
 		needed := 2*left <= len(now.Voters)
-		othersSuffice := 2*left > len(others) || len(others) == 0 && d.hasPost(cell)
+		othersSuffice := 2*left > len(others) || len(others) == 0 && o.hasPost(cell)
 		switch {
 		case !needed && now.Leader != b.id:
 		case b.member.Alive && othersSuffice:
 			open = append(open, voteRelease{cell, now.Leader, needed})
 		case needed:
-			return nil, d.losesMajority(b, silent)
+			return nil, o.losesMajority(b, silent)
 		}
 	}
 	return open, nil
 }
 
 // cellsOf returns the cells in which a box may vote. One that was moved votes in its former cell until it is replaced there.
-func (d *Office) cellsOf(id alerts.StationID) []alerts.CellID {
-	peer := d.cfg.Peer
-	who, _ := d.cfg.Keyring.Who(id)
+func (o *Office) cellsOf(id alerts.StationID) []alerts.CellID {
+	peer := o.cfg.Peer
+	who, _ := o.cfg.Keyring.Who(id)
 	cells := []alerts.CellID{peer.HomeCell(), peer.CellOf(id), who.Cell}
 	if directory := peer.Directory(); directory != nil {
 		for k := range directory.Log {
@@ -96,13 +96,13 @@ func (d *Office) cellsOf(id alerts.StationID) []alerts.CellID {
 
 // votersOf asks the posts and centres that follow a cell, unless this station votes there. It prefers an answer with a leader,
 // and then a voter's: the others hear of a change a second later.
-func (d *Office) votersOf(cell alerts.CellID) cellVoters {
-	best := d.serve(question{Cell: cell})
-	if slices.Contains(best.Voters, d.cfg.Self) {
+func (o *Office) votersOf(cell alerts.CellID) cellVoters {
+	best := o.serve(question{Cell: cell})
+	if slices.Contains(best.Voters, o.cfg.Self) {
 		return best
 	}
-	posts := slices.DeleteFunc(d.livePosts(), func(s alerts.StationID) bool { return !d.cfg.Peer.Follows(s, cell) })
-	for k, theirs := range d.poll(question{Cell: cell}, posts...) {
+	posts := slices.DeleteFunc(o.livePosts(), func(s alerts.StationID) bool { return !o.cfg.Peer.Follows(s, cell) })
+	for k, theirs := range o.poll(question{Cell: cell}, posts...) {
 		if len(theirs.Voters) > 0 && best.Leader == "" || theirs.Leader != "" && slices.Contains(theirs.Voters, posts[k]) {
 			best = theirs
 		}
@@ -112,17 +112,17 @@ func (d *Office) votersOf(cell alerts.CellID) cellVoters {
 
 // silentAmong returns the voters that cannot be counted on. Gossip takes a while to miss a station,
 // so it is believed only of an older program, which answers no poll.
-func (d *Office) silentAmong(voters []alerts.StationID, cell alerts.CellID) (silent []alerts.StationID) {
+func (o *Office) silentAmong(voters []alerts.StationID, cell alerts.CellID) (silent []alerts.StationID) {
 	var asked []alerts.StationID
 	for _, s := range voters {
-		switch m := d.member(s); {
+		switch m := o.member(s); {
 		case !m.Alive:
 			silent = append(silent, s)
 		case m.Format >= alerts.FormatGrids:
 			asked = append(asked, s)
 		}
 	}
-	for k, answer := range d.poll(question{Cell: cell}, asked...) {
+	for k, answer := range o.poll(question{Cell: cell}, asked...) {
 		if len(answer.Voters) == 0 {
 			silent = append(silent, asked[k])
 		}
@@ -130,9 +130,9 @@ func (d *Office) silentAmong(voters []alerts.StationID, cell alerts.CellID) (sil
 	return silent
 }
 
-func (d *Office) livePosts() (out []alerts.StationID) {
-	for _, m := range d.cfg.Peer.Members() {
-		if m.Alive && d.isPost(m.Station) {
+func (o *Office) livePosts() (out []alerts.StationID) {
+	for _, m := range o.cfg.Peer.Members() {
+		if m.Alive && o.isPost(m.Station) {
 			out = append(out, m.Station)
 		}
 	}
@@ -140,15 +140,15 @@ func (d *Office) livePosts() (out []alerts.StationID) {
 }
 
 // hasPost reports whether a post or centre of the cell could take over from its only voter.
-func (d *Office) hasPost(cell alerts.CellID) bool {
-	return slices.ContainsFunc(d.livePosts(), func(s alerts.StationID) bool { return d.cfg.Peer.CellOf(s) == cell })
+func (o *Office) hasPost(cell alerts.CellID) bool {
+	return slices.ContainsFunc(o.livePosts(), func(s alerts.StationID) bool { return o.cfg.Peer.CellOf(s) == cell })
 }
 
 // losesMajority chooses the remedy.
-func (d *Office) losesMajority(b knownBox, silent []alerts.StationID) *api.Problem {
+func (o *Office) losesMajority(b knownBox, silent []alerts.StationID) *api.Problem {
 	var names []string
 	for _, s := range silent {
-		names = append(names, cmp.Or(d.cfg.County.Entry(s).Name, d.member(s).Name, string(s)))
+		names = append(names, cmp.Or(o.cfg.County.Entry(s).Name, o.member(s).Name, string(s)))
 	}
 	switch {
 	case len(names) > 0:

@@ -166,7 +166,7 @@ func (s situation) missingRelays() (out []alerts.StationID) {
 }
 
 // InAlarm reports whether this station has a part in an open alarm, which a restart would interrupt.
-func (k *Upgrader) InAlarm() bool { return k.cfg.alarm() != nil }
+func (u *Upgrader) InAlarm() bool { return u.cfg.alarm() != nil }
 
 func (c Config) alarm() *alerts.Incident {
 	return nearestAlarm(c.View.Open(), c.Self, c.County.PlaceOf(c.Self), c.Records.IsPost(c.Self))

@@ -26,49 +26,49 @@ func conflict(code, zh, en string, args ...any) *api.Problem {
 }
 
 // Upload checks a release file, stores its packages and offers it to the county. Nothing is stored unless all of it is good.
-func (k *Upgrader) Upload(ctx context.Context, by alerts.Subject, file io.Reader) (api.Submitted, error) {
-	key, err := k.cfg.Box.keyFor(k.cfg.Records.Directory().Offered())
+func (u *Upgrader) Upload(ctx context.Context, by alerts.Subject, file io.Reader) (api.Submitted, error) {
+	key, err := u.cfg.Box.keyFor(u.cfg.Records.Directory().Offered())
 	if err != nil {
 		return api.Submitted{}, problem(http.StatusConflict, "upgrades_off", alerts.TextOf(err))
 	}
-	if err := k.mayReplace(); err != nil {
+	if err := u.mayReplace(); err != nil {
 		return api.Submitted{}, err
 	}
-	if !k.packages.uploading.TryLock() {
+	if !u.packages.uploading.TryLock() {
 		return api.Submitted{}, api.NewProblem(http.StatusConflict, "upload_busy", "this station is receiving another release; try again when that is finished", "")
 	}
-	defer k.packages.uploading.Unlock()
-	set, err := k.store(file, key)
+	defer u.packages.uploading.Unlock()
+	set, err := u.store(file, key)
 	if err != nil {
 		return api.Submitted{}, uploadProblem(err)
 	}
-	if err := k.mayReplace(); err != nil { // an upload takes minutes
+	if err := u.mayReplace(); err != nil { // an upload takes minutes
 		return api.Submitted{}, err
 	}
-	return k.cfg.Door.Govern(ctx, by, uuid.NewString(), set)
+	return u.cfg.Door.Govern(ctx, by, uuid.NewString(), set)
 }
 
-func (k *Upgrader) mayReplace() error {
-	if err := k.noWave(); err != nil {
+func (u *Upgrader) mayReplace() error {
+	if err := u.noWave(); err != nil {
 		return err
 	}
-	if older := k.cfg.County.OlderStations(alerts.FormatRollout); len(older) > 0 {
+	if older := u.cfg.County.OlderStations(alerts.FormatRollout); len(older) > 0 {
 		return conflict("older_stations", "有 %d 个站点的程序太旧，还不支持远程升级，如 %s。请技术人员先手动升级它们",
-			"%d stations run a version that knows no upgrades over the mesh, such as %s; upgrade them by hand first", len(older), k.names().of(older[:min(len(older), 10)]))
+			"%d stations run a version that knows no upgrades over the mesh, such as %s; upgrade them by hand first", len(older), u.names().of(older[:min(len(older), 10)]))
 	}
 	return nil
 }
 
-func (k *Upgrader) noWave() error {
-	if r := k.cfg.Records.Directory().Offered(); r != nil && len(r.Wave) > 0 {
+func (u *Upgrader) noWave() error {
+	if r := u.cfg.Records.Directory().Offered(); r != nil && len(r.Wave) > 0 {
 		return conflict("upgrade_running", "%s 正在安装 %s。请先暂停升级，等它们装完再试", "%s are installing %s; stop the upgrade, and try again when they have finished",
-			k.names().of(r.Wave), r.Version)
+			u.names().of(r.Wave), r.Version)
 	}
 	return nil
 }
 
-func (k *Upgrader) store(file io.Reader, key release.Key) (*alerts.ReleaseSet, error) {
-	store := k.cfg.Mesh.Packages()
+func (u *Upgrader) store(file io.Reader, key release.Key) (*alerts.ReleaseSet, error) {
+	store := u.cfg.Mesh.Packages()
 	var files []*os.File
 	defer func() {
 		for _, f := range files {
@@ -89,7 +89,7 @@ func (k *Upgrader) store(file io.Reader, key release.Key) (*alerts.ReleaseSet, e
 	if err != nil {
 		return nil, err
 	}
-	if err := k.checkNewer(m); err != nil {
+	if err := u.checkNewer(m); err != nil {
 		return nil, err
 	}
 	set := &alerts.ReleaseSet{Version: m.Version, Manifest: s.Manifest, Signature: s.Signature}
@@ -104,15 +104,15 @@ func (k *Upgrader) store(file io.Reader, key release.Key) (*alerts.ReleaseSet, e
 }
 
 // checkNewer takes the offered release again only where its packages are missing, as after a restore.
-func (k *Upgrader) checkNewer(m release.Manifest) error {
-	r := k.cfg.Records.Directory().Offered()
-	lacks := slices.ContainsFunc(m.Packages, func(p release.Package) bool { return !k.cfg.Mesh.Packages().Has(hashOf(p)) })
+func (u *Upgrader) checkNewer(m release.Manifest) error {
+	r := u.cfg.Records.Directory().Offered()
+	lacks := slices.ContainsFunc(m.Packages, func(p release.Package) bool { return !u.cfg.Mesh.Packages().Has(hashOf(p)) })
 	switch again := r != nil && r.Version == m.Version; {
 	case again && !lacks:
 		return conflict("not_newer", "版本 %s 已经上传过了。要修正问题，请发布版本号更高的升级包", "version %s is offered already; to correct it, release a higher version", m.Version)
-	case !again && release.Compare(m.Version, k.cfg.Box.Version) <= 0:
+	case !again && release.Compare(m.Version, u.cfg.Box.Version) <= 0:
 		return conflict("not_newer", "这个升级包是 %s，不比本站现在的 %s 新。请上传版本号更高的升级包", "the release is %s, which is not newer than this station's %s; upload a higher version",
-			m.Version, k.cfg.Box.Version)
+			m.Version, u.cfg.Box.Version)
 	}
 	return nil
 }
@@ -142,27 +142,27 @@ func errNoRelease() error {
 }
 
 // Withdraw ends the rollout. Stations that have kept the release go on with it.
-func (k *Upgrader) Withdraw(ctx context.Context, by alerts.Subject) (api.Submitted, error) {
-	if k.cfg.Records.Directory().Offered() == nil {
+func (u *Upgrader) Withdraw(ctx context.Context, by alerts.Subject) (api.Submitted, error) {
+	if u.cfg.Records.Directory().Offered() == nil {
 		return api.Submitted{}, errNoRelease()
 	}
-	if err := k.noWave(); err != nil {
+	if err := u.noWave(); err != nil {
 		return api.Submitted{}, err
 	}
-	return k.cfg.Door.Govern(ctx, by, uuid.NewString(), &alerts.ReleaseSet{})
+	return u.cfg.Door.Govern(ctx, by, uuid.NewString(), &alerts.ReleaseSet{})
 }
 
 // Order starts, stops or resumes the rollout.
-func (k *Upgrader) Order(ctx context.Context, by alerts.Subject, o api.UpgradeOrder) (api.Submitted, error) {
-	r := k.cfg.Records.Directory().Offered()
+func (u *Upgrader) Order(ctx context.Context, by alerts.Subject, o api.UpgradeOrder) (api.Submitted, error) {
+	r := u.cfg.Records.Directory().Offered()
 	if r == nil {
 		return api.Submitted{}, errNoRelease()
 	}
 	o.First = slices.Compact(slices.Sorted(slices.Values(o.First)))
-	if err := checkOrder(r, o, k.names()); err != nil {
+	if err := checkOrder(r, o, u.names()); err != nil {
 		return api.Submitted{}, err
 	}
-	return k.cfg.Door.Govern(ctx, by, uuid.NewString(), &alerts.RolloutOrdered{Order: o.Order, After: r.Index, First: o.First, Hold: o.Hold})
+	return u.cfg.Door.Govern(ctx, by, uuid.NewString(), &alerts.RolloutOrdered{Order: o.Order, After: r.Index, First: o.First, Hold: o.Hold})
 }
 
 func checkOrder(r *alerts.Rollout, o api.UpgradeOrder, known stationNames) error {

@@ -13,23 +13,23 @@ import (
 var groupOrder = []api.UpgradeGroup{api.GroupFailed, api.GroupUnable, api.GroupWaiting, api.GroupWorking, api.GroupQueued, api.GroupKept}
 
 // Progress says how far the rollout has come. It may wait some seconds for the coordinator.
-func (k *Upgrader) Progress(ctx context.Context) api.Upgrade {
-	if k.cfg.Records.Directory().Offered() != nil {
-		k.post.refresh(ctx)
+func (u *Upgrader) Progress(ctx context.Context) api.Upgrade {
+	if u.cfg.Records.Directory().Offered() != nil {
+		u.post.refresh(ctx)
 	}
 	out := api.Upgrade{Phase: api.UpgradeNone, Summary: phases[api.UpgradeNone], Stations: []api.UpgradeStation{}, Orders: []alerts.RolloutOrder{}}
-	r := k.cfg.Records.Directory().Offered()
+	r := u.cfg.Records.Directory().Offered()
 	if r != nil {
-		out = progress(r, k.cfg.County.Stations(), k.post.current(r))
+		out = progress(r, u.cfg.County.Stations(), u.post.current(r))
 	}
-	out.Running = k.cfg.Box.Version
-	if _, err := k.cfg.Box.keyFor(r); err != nil {
+	out.Running = u.cfg.Box.Version
+	if _, err := u.cfg.Box.keyFor(r); err != nil {
 		out.Off = new(alerts.TextOf(err))
 	}
 	return out
 }
 
-func (k *Upgrader) names() stationNames { return namesOf(k.cfg.County.Stations()) }
+func (u *Upgrader) names() stationNames { return namesOf(u.cfg.County.Stations()) }
 
 func namesOf(stations []api.StationInfo) stationNames {
 	names := stationNames{}

@@ -89,45 +89,45 @@ type Upgrader struct {
 // New returns a keeper that does nothing before Start. It must be made before the cluster starts following.
 func New(cfg Config) *Upgrader {
 	log := cfg.Monitor.Log().Named("rollout")
-	k := &Upgrader{cfg: cfg, log: log, post: newMessenger(cfg), packages: newPackages(cfg.Mesh, log), wake: make(chan struct{}, 1)}
-	k.local = &local{cfg: cfg, log: log, post: k.post, packages: k.packages}
-	k.coordinator = &coordinator{cfg: cfg, log: log, post: k.post}
-	k.troubles.Store(new([]monitor.Trouble))
-	cfg.Monitor.Trouble(func() []monitor.Trouble { return *k.troubles.Load() })
-	return k
+	u := &Upgrader{cfg: cfg, log: log, post: newMessenger(cfg), packages: newPackages(cfg.Mesh, log), wake: make(chan struct{}, 1)}
+	u.local = &local{cfg: cfg, log: log, post: u.post, packages: u.packages}
+	u.coordinator = &coordinator{cfg: cfg, log: log, post: u.post}
+	u.troubles.Store(new([]monitor.Trouble))
+	cfg.Monitor.Trouble(func() []monitor.Trouble { return *u.troubles.Load() })
+	return u
 }
 
 // Start follows the directory and the installer until Close.
-func (k *Upgrader) Start() {
+func (u *Upgrader) Start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	running.Go(func() { k.run(ctx) })
-	running.Go(func() { k.packages.run(ctx) })
-	k.stop = func() {
+	running.Go(func() { u.run(ctx) })
+	running.Go(func() { u.packages.run(ctx) })
+	u.stop = func() {
 		cancel()
 		running.Wait()
 	}
 }
 
 // Close ends what Start began.
-func (k *Upgrader) Close() error {
-	k.stop()
+func (u *Upgrader) Close() error {
+	u.stop()
 	return nil
 }
 
 // DirectoryChanged has the keeper look at the directory. It never blocks.
-func (k *Upgrader) DirectoryChanged() { signal(k.wake) }
+func (u *Upgrader) DirectoryChanged() { signal(u.wake) }
 
 // ReportDamage has the packages checked after another station received a damaged piece.
-func (k *Upgrader) ReportDamage() { k.packages.doubt() }
+func (u *Upgrader) ReportDamage() { u.packages.doubt() }
 
-func (k *Upgrader) run(ctx context.Context) {
-	k.local.recover()
+func (u *Upgrader) run(ctx context.Context) {
+	u.local.recover()
 	for {
 		wait := keepUnused
-		if k.look(ctx) {
+		if u.look(ctx) {
 			wait = tick
-		} else if len(*k.troubles.Load()) > 0 {
+		} else if len(*u.troubles.Load()) > 0 {
 			wait = time.Minute // a technician who has mended it waits to see that
 		}
 		timer := time.NewTimer(wait)
@@ -135,7 +135,7 @@ func (k *Upgrader) run(ctx context.Context) {
 		case <-ctx.Done():
 			timer.Stop()
 			return
-		case <-k.wake:
+		case <-u.wake:
 		case <-timer.C:
 		}
 		timer.Stop()
@@ -143,25 +143,25 @@ func (k *Upgrader) run(ctx context.Context) {
 }
 
 // look does what is due, and reports whether anything is going on.
-func (k *Upgrader) look(ctx context.Context) bool {
-	inTrial := k.local.followInstaller()
-	r := k.cfg.Records.Directory().Offered()
-	troubles := k.cfg.Box.troubles()
+func (u *Upgrader) look(ctx context.Context) bool {
+	inTrial := u.local.followInstaller()
+	r := u.cfg.Records.Directory().Offered()
+	troubles := u.cfg.Box.troubles()
 	if r == nil {
-		k.local.rest()
+		u.local.rest()
 	} else {
-		own := k.local.takePart(ctx, r)
-		k.post.tell(r, own)
+		own := u.local.takePart(ctx, r)
+		u.post.tell(r, own)
 		troubles = append(troubles, ownTroubles(r, own)...)
-		if coordinatorOf(k.cfg.Records) == k.cfg.Self {
-			k.coordinator.step(ctx, r)
+		if coordinatorOf(u.cfg.Records) == u.cfg.Self {
+			u.coordinator.step(ctx, r)
 			if len(r.StoppedBy) > 0 {
-				troubles = append(troubles, monitor.Trouble{Code: "upgrade_halted", Text: haltedText(r, k.names())})
+				troubles = append(troubles, monitor.Trouble{Code: "upgrade_halted", Text: haltedText(r, u.names())})
 			}
 		}
 	}
-	k.troubles.Store(&troubles)
-	k.packages.sweep(k.cfg.County.PendingHere)
+	u.troubles.Store(&troubles)
+	u.packages.sweep(u.cfg.County.PendingHere)
 	return inTrial || r != nil
 }
 

@@ -14,28 +14,28 @@ import (
 const acmeDir = "acme"
 
 // newACME returns what orders this station's certificate, or nil if ACME is not configured.
-func (k *Store) newACME(roots *x509.CertPool) *acme.Manager {
-	set := k.cfg.Certificate
+func (st *Store) newACME(roots *x509.CertPool) *acme.Manager {
+	set := st.cfg.Certificate
 	if set.ACME == "" {
 		return nil
 	}
 	return acme.New(acme.Config{
-		Settings: acme.Settings{Name: config.HostOf(k.cfg.URL), Directory: set.ACME, Email: set.ACMEEmail, Binding: set.ACMEBinding, DNSHook: set.ACMEDNS},
-		Dir:      filepath.Join(k.cfg.Dir, acmeDir),
-		Current:  k.Shown,
-		Install:  k.certificate.use,
-		Now:      func() time.Time { return k.peer.Now() }, // the peer starts later
+		Settings: acme.Settings{Name: config.HostOf(st.cfg.URL), Directory: set.ACME, Email: set.ACMEEmail, Binding: set.ACMEBinding, DNSHook: set.ACMEDNS},
+		Dir:      filepath.Join(st.cfg.Dir, acmeDir),
+		Current:  st.Shown,
+		Install:  st.certificate.use,
+		Now:      func() time.Time { return st.peer.Now() }, // the peer starts later
 		Roots:    roots,
-		Log:      k.log.Named("acme"),
+		Log:      st.log.Named("acme"),
 	})
 }
 
 // acmeWarnings says why the certificate is missing or was not renewed.
-func (k *Store) acmeWarnings() []alerts.Text {
-	problem, shown := k.acme.Warning(), k.certificate.shown.Load()
+func (st *Store) acmeWarnings() []alerts.Text {
+	problem, shown := st.acme.Warning(), st.certificate.shown.Load()
 	switch {
 	case shown == nil && problem.En == "":
-		problem = alerts.Textf("正在向 %s 申请", "it is being ordered from %s", acme.Authority(k.cfg.Certificate.ACME))
+		problem = alerts.Textf("正在向 %s 申请", "it is being ordered from %s", acme.Authority(st.cfg.Certificate.ACME))
 		fallthrough
 	case shown == nil:
 		return []alerts.Text{alerts.Textf("证书：还没有，手机和其他电脑打不开本站；站点屏和站点之间不受影响。%s",

@@ -72,10 +72,10 @@ func newCertificate(cfg config.Station, now func() time.Time, log *zap.Logger) *
 }
 
 // ReadCertificate reloads the certificate files now, or has a failed ACME order repeated in the background.
-func (k *Store) ReadCertificate() {
-	k.certificate.reload()
-	if k.acme != nil {
-		k.acme.Retry()
+func (st *Store) ReadCertificate() {
+	st.certificate.reload()
+	if st.acme != nil {
+		st.acme.Retry()
 	}
 }
 

@@ -70,60 +70,60 @@ type Store struct {
 
 // New loads the certificates that the station has. The cluster needs URL and Issuer before it exists, so SetPeer follows.
 func New(cfg Config) *Store {
-	k := &Store{
+	st := &Store{
 		cfg: cfg.Station, self: cfg.Self, firstCert: cfg.Cert, addr: cfg.Addr, keyring: cfg.Keyring, authority: cfg.Authority,
 		monitor: cfg.Monitor, log: cfg.Monitor.Log(),
 	}
-	k.ctx, k.cancel = context.WithCancel(context.Background())
-	k.certificate = newCertificate(k.cfg, cfg.Wall, k.log)
-	k.acme = k.newACME(cfg.Roots)
-	k.openWebAuthority()
-	return k
+	st.ctx, st.cancel = context.WithCancel(context.Background())
+	st.certificate = newCertificate(st.cfg, cfg.Wall, st.log)
+	st.acme = st.newACME(cfg.Roots)
+	st.openWebAuthority()
+	return st
 }
 
 // SetPeer must be called before the cluster opens.
-func (k *Store) SetPeer(p Peer) { k.peer = p }
+func (st *Store) SetPeer(p Peer) { st.peer = p }
 
 // Start renews the certificates until Close, and announces a changed URL. The cluster must be open.
-func (k *Store) Start() {
-	k.report()
-	k.certificate.now = k.peer.Now
-	k.certificate.onChange = func() { k.peer.SetHTTP(k.URL()) }
-	if k.cfg.Demo {
+func (st *Store) Start() {
+	st.report()
+	st.certificate.now = st.peer.Now
+	st.certificate.onChange = func() { st.peer.SetHTTP(st.URL()) }
+	if st.cfg.Demo {
 		return
 	}
-	for _, keep := range []func(context.Context){k.certificate.watch, k.keepCertificateNew, k.keepIdentityNew, k.watchHandedOut} {
-		k.running.Go(func() { keep(k.ctx) })
+	for _, keep := range []func(context.Context){st.certificate.watch, st.keepCertificateNew, st.keepIdentityNew, st.watchHandedOut} {
+		st.running.Go(func() { keep(st.ctx) })
 	}
 }
 
 // StartACME orders and renews the certificate until Close, if it comes by ACME. The station must be serving already: the
 // authority connects to it.
-func (k *Store) StartACME() {
-	if k.acme != nil {
-		k.running.Go(func() { k.acme.Run(k.ctx) })
+func (st *Store) StartACME() {
+	if st.acme != nil {
+		st.running.Go(func() { st.acme.Run(st.ctx) })
 	}
 }
 
 // Close ends what Start and StartACME began.
-func (k *Store) Close() error {
-	k.cancel()
-	k.running.Wait()
+func (st *Store) Close() error {
+	st.cancel()
+	st.running.Wait()
 	return nil
 }
 
 // Secure returns the TLS configuration for browsers, and the station's handler with the answers to ACME's challenges added.
-func (k *Store) Secure(h http.Handler) (*tls.Config, http.Handler) {
-	secure := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: k.certificate.get}
-	if k.acme != nil {
-		h, secure.GetConfigForClient = k.acme.Handler(h), k.acme.ConfigForClient
+func (st *Store) Secure(h http.Handler) (*tls.Config, http.Handler) {
+	secure := &tls.Config{MinVersion: tls.VersionTLS12, NextProtos: []string{"http/1.1"}, GetCertificate: st.certificate.get}
+	if st.acme != nil {
+		h, secure.GetConfigForClient = st.acme.Handler(h), st.acme.ConfigForClient
 	}
 	return secure, h
 }
 
 // Shown returns the certificate that browsers see; nil: there is none.
-func (k *Store) Shown() *x509.Certificate {
-	if shown := k.certificate.shown.Load(); shown != nil {
+func (st *Store) Shown() *x509.Certificate {
+	if shown := st.certificate.shown.Load(); shown != nil {
 		return shown.Leaf
 	}
 	return nil

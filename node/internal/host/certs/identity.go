@@ -23,22 +23,22 @@ const (
 var errNoAuthority = errors.New("no station with the county's authority was reached")
 
 // issueIdentity renews a station's certificate for the mesh, where the county's authority is.
-func (k *Store) issueIdentity(s alerts.StationID) (reply trust.WebCertResponse) {
-	if k.authority == nil {
+func (st *Store) issueIdentity(s alerts.StationID) (reply trust.WebCertResponse) {
+	if st.authority == nil {
 		reply.Error = errNoAuthority.Error()
 		return reply
 	}
 	var err error
-	if reply.Identity, err = k.authority.Renew(s, identityRenewal); err != nil {
+	if reply.Identity, err = st.authority.Renew(s, identityRenewal); err != nil {
 		reply.Error = err.Error()
 		return reply
 	}
-	k.log.Info("certificate for the mesh renewed", zap.String("station", string(s)))
+	st.log.Info("certificate for the mesh renewed", zap.String("station", string(s)))
 	return reply
 }
 
 // keepIdentityNew renews this station's certificate for the mesh in the last year of its life, until ctx ends.
-func (k *Store) keepIdentityNew(ctx context.Context) {
+func (st *Store) keepIdentityNew(ctx context.Context) {
 	first := 0
 	for wait := time.Minute; ; wait = identityCheck { // a station that is mostly off must get to it, too
 		select {
@@ -46,32 +46,32 @@ func (k *Store) keepIdentityNew(ctx context.Context) {
 			return
 		case <-time.After(wait + rand.N(wait)):
 		}
-		own, err := k.MeshCertificate()
-		if err == nil && own.NotAfter.Sub(k.peer.Now()) > identityRenewal {
+		own, err := st.MeshCertificate()
+		if err == nil && own.NotAfter.Sub(st.peer.Now()) > identityRenewal {
 			first = 0
 			continue
 		}
 		if err == nil {
-			err = k.renewIdentity(ctx, first)
+			err = st.renewIdentity(ctx, first)
 		}
 		if first += certificateAskMax; err != nil {
-			k.log.Debug("certificate for the mesh not renewed yet", zap.Error(err))
+			st.log.Debug("certificate for the mesh not renewed yet", zap.Error(err))
 		}
 	}
 }
 
 // renewIdentity asks this station itself, then certificateAskMax others starting at index first.
-func (k *Store) renewIdentity(ctx context.Context, first int) error {
-	if k.authority != nil {
-		return k.useIdentity(k.issueIdentity(k.self.Station))
+func (st *Store) renewIdentity(ctx context.Context, first int) error {
+	if st.authority != nil {
+		return st.useIdentity(st.issueIdentity(st.self.Station))
 	}
-	others, err := k.certificateSources(), errNoAuthority
+	others, err := st.certificateSources(), errNoAuthority
 	for n := range min(certificateAskMax, len(others)) {
-		reply, dial := k.peer.RequestWebCert(ctx, others[(first+n)%len(others)], trust.WebCertRequest{Identity: true})
+		reply, dial := st.peer.RequestWebCert(ctx, others[(first+n)%len(others)], trust.WebCertRequest{Identity: true})
 		if dial != nil { // most stations issue none and refuse the handshake
 			continue
 		}
-		if err = k.useIdentity(reply); err == nil {
+		if err = st.useIdentity(reply); err == nil {
 			return nil
 		}
 	}
@@ -80,15 +80,15 @@ func (k *Store) renewIdentity(ctx context.Context, first int) error {
 
 // useIdentity puts a renewed certificate into the keyring, from which the mesh port takes it. The keyring refuses one
 // that the authority did not sign or that is for another key.
-func (k *Store) useIdentity(reply trust.WebCertResponse) error {
+func (st *Store) useIdentity(reply trust.WebCertResponse) error {
 	if reply.Error != "" {
 		return errors.New(reply.Error)
 	}
-	s, err := k.keyring.Add(reply.Identity)
+	s, err := st.keyring.Add(reply.Identity)
 	if err != nil {
 		return err
 	}
-	if s != k.self.Station {
+	if s != st.self.Station {
 		return errors.New("the renewed certificate is another station's")
 	}
 	return nil

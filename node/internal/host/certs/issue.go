@@ -48,55 +48,55 @@ var certificateRetry = retry.Backoff{First: 15 * time.Second, Longest: 15 * time
 var errNoCertificateForStation = alerts.Mistakef("那里没有给本站的证书", "no certificate is stored here for this station")
 
 // Issuer returns the handler for certificate requests of other stations, or nil if this station issues none.
-func (k *Store) Issuer() func(alerts.StationID, trust.WebCertRequest) trust.WebCertResponse {
-	if k.cfg.Demo || k.authority == nil && k.cfg.Certificate.Others == "" {
+func (st *Store) Issuer() func(alerts.StationID, trust.WebCertRequest) trust.WebCertResponse {
+	if st.cfg.Demo || st.authority == nil && st.cfg.Certificate.Others == "" {
 		return nil
 	}
-	return k.issueCertificate
+	return st.issueCertificate
 }
 
 // IssueDate returns the date for a new certificate, or why none is issued now.
-func (k *Store) IssueDate() (time.Time, error) {
-	if _, disputed := k.peer.TimeDispute(); disputed {
+func (st *Store) IssueDate() (time.Time, error) {
+	if _, disputed := st.peer.TimeDispute(); disputed {
 		return time.Time{}, alerts.Mistakef("全县的时间有分歧，暂不发证书：请校准派出所和中心的时钟，或请管理员在“站点”页确认时间",
 			"no certificate is issued while the county's time is in dispute: set the clocks of the posts and centres, or have an admin confirm the time on the stations page")
 	}
-	return k.peer.Now(), nil
+	return st.peer.Now(), nil
 }
 
 // issueCertificate answers a certificate request with the certificate file stored for that station, else with one
 // signed by the county's web authority.
-func (k *Store) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) (reply trust.WebCertResponse) {
+func (st *Store) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) (reply trust.WebCertResponse) {
 	if ask.Identity {
-		return k.issueIdentity(s)
+		return st.issueIdentity(s)
 	}
-	reply.Root = k.webRoot.Load()
+	reply.Root = st.webRoot.Load()
 	var web *trust.WebAuthority
-	if k.authority != nil {
+	if st.authority != nil {
 		var err error
-		if web, err = k.authority.WebAuthority(); err == nil {
-			root := k.authority.SignWebRoot(web)
+		if web, err = st.authority.WebAuthority(); err == nil {
+			root := st.authority.SignWebRoot(web)
 			reply.Root = &root
 		} else if !errors.Is(err, fs.ErrNotExist) {
-			k.log.Error("web authority is unreadable", zap.Error(err))
+			st.log.Error("web authority is unreadable", zap.Error(err))
 		}
 	}
 	if len(ask.Request) == 0 {
 		return reply
 	}
-	pair, err := k.storedCertificateFor(s)
+	pair, err := st.storedCertificateFor(s)
 	switch {
 	case err == nil && bytes.Equal(pair.Certificate[0], ask.Leaf):
 		return reply
 	case err == nil:
 		reply.Chain = pair.Certificate
 		reply.Key, err = x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
-	case web != nil && web.IsCurrent(s, ask.Leaf, k.peer.Now()):
+	case web != nil && web.IsCurrent(s, ask.Leaf, st.peer.Now()):
 		return reply
 	case web != nil:
 		var leaf []byte
 		var now time.Time
-		if now, err = k.IssueDate(); err == nil {
+		if now, err = st.IssueDate(); err == nil {
 			leaf, err = web.Sign(s, ask.Request, now)
 		}
 		reply.Chain = [][]byte{leaf, web.Root.Raw} // with the root, so that people can inspect it
@@ -105,38 +105,38 @@ func (k *Store) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) (
 		reply.Error, reply.Chain, reply.Key = err.Error(), nil, nil
 		return reply
 	}
-	k.log.Info("certificate issued to another station", zap.String("to", string(s)))
+	st.log.Info("certificate issued to another station", zap.String("to", string(s)))
 	return reply
 }
 
 // storedCertificateFor loads the certificate of another station from STATION.crt and STATION.key.
-func (k *Store) storedCertificateFor(s alerts.StationID) (tls.Certificate, error) {
-	if k.cfg.Certificate.Others == "" {
+func (st *Store) storedCertificateFor(s alerts.StationID) (tls.Certificate, error) {
+	if st.cfg.Certificate.Others == "" {
 		return tls.Certificate{}, errNoCertificateForStation
 	}
-	path := filepath.Join(k.cfg.Certificate.Others, string(s))
+	path := filepath.Join(st.cfg.Certificate.Others, string(s))
 	pair, err := tls.LoadX509KeyPair(path+".crt", path+".key")
-	if err == nil && k.peer.Now().After(pair.Leaf.NotAfter) {
+	if err == nil && st.peer.Now().After(pair.Leaf.NotAfter) {
 		err = alerts.Mistakef("%s.crt 已于 %s 过期", "%s.crt expired on %s", path, pair.Leaf.NotAfter.Format(time.DateOnly))
 	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return pair, errNoCertificateForStation
 	}
 	if err != nil {
-		k.log.Warn("stored certificate for another station cannot be issued", zap.String("station", string(s)), zap.Error(err))
+		st.log.Warn("stored certificate for another station cannot be issued", zap.String("station", string(s)), zap.Error(err))
 	}
 	return pair, err
 }
 
 // AsksTheCounty reports whether people reach this station over the network without a configured certificate.
-func (k *Store) AsksTheCounty() bool {
-	return k.cfg.Certificate.Cert == "" && k.cfg.Certificate.ACME == "" && !config.IsLoopback(k.cfg.HTTP)
+func (st *Store) AsksTheCounty() bool {
+	return st.cfg.Certificate.Cert == "" && st.cfg.Certificate.ACME == "" && !config.IsLoopback(st.cfg.HTTP)
 }
 
 // keepCertificateNew requests this station's certificate and the web authority's root periodically until ctx ends.
-func (k *Store) keepCertificateNew(ctx context.Context) {
+func (st *Store) keepCertificateNew(ctx context.Context) {
 	backoff, failures := certificateRetry, 0
-	if !k.AsksTheCounty() {
+	if !st.AsksTheCounty() {
 		backoff.Longest = certificateRefresh // only the root certificate is requested, and that is not urgent
 	}
 	for wait := time.Second; ; {
@@ -145,13 +145,13 @@ func (k *Store) keepCertificateNew(ctx context.Context) {
 			return
 		case <-time.After(wait):
 		}
-		if err := k.requestCertificate(ctx, failures*certificateAskMax); err != nil {
-			k.certificate.setCountyErr(err)
-			k.log.Debug("no station issued a certificate; retrying", zap.Error(err))
+		if err := st.requestCertificate(ctx, failures*certificateAskMax); err != nil {
+			st.certificate.setCountyErr(err)
+			st.log.Debug("no station issued a certificate; retrying", zap.Error(err))
 			failures++
 			wait = backoff.After(failures)
 		} else {
-			k.certificate.setCountyErr(nil)
+			st.certificate.setCountyErr(nil)
 			wait, failures = certificateRefresh, 0
 		}
 		wait += mrand.N(wait / 4)
@@ -160,25 +160,25 @@ func (k *Store) keepCertificateNew(ctx context.Context) {
 
 // requestCertificate asks this station itself, then certificateAskMax others starting at index first. nil means that
 // the present certificate is up to date.
-func (k *Store) requestCertificate(ctx context.Context, first int) error {
-	ask, key, err := k.certificateRequest()
+func (st *Store) requestCertificate(ctx context.Context, first int) error {
+	ask, key, err := st.certificateRequest()
 	if err != nil {
 		return err
 	}
-	if answer := k.Issuer(); answer != nil {
-		if err = k.acceptCertificate(k.self.Station, answer(k.self.Station, ask), key); err == nil {
+	if answer := st.Issuer(); answer != nil {
+		if err = st.acceptCertificate(st.self.Station, answer(st.self.Station, ask), key); err == nil {
 			return nil
 		}
 	}
-	others := k.certificateSources()
+	others := st.certificateSources()
 	for n := range min(certificateAskMax, len(others)) {
 		s := others[(first+n)%len(others)]
-		reply, dial := k.peer.RequestWebCert(ctx, s, ask)
+		reply, dial := st.peer.RequestWebCert(ctx, s, ask)
 		if dial != nil { // most stations issue none and refuse the handshake
 			err = cmp.Or(err, error(errNoCertificateForStation))
 			continue
 		}
-		if err = k.acceptCertificate(s, reply, key); err == nil {
+		if err = st.acceptCertificate(s, reply, key); err == nil {
 			return nil
 		}
 		err = fmt.Errorf("%s: %w", s, err)
@@ -187,14 +187,14 @@ func (k *Store) requestCertificate(ctx context.Context, first int) error {
 }
 
 // certificateRequest builds the request and the key that the new certificate is for.
-func (k *Store) certificateRequest() (ask trust.WebCertRequest, key *ecdsa.PrivateKey, err error) {
-	if !k.AsksTheCounty() {
+func (st *Store) certificateRequest() (ask trust.WebCertRequest, key *ecdsa.PrivateKey, err error) {
+	if !st.AsksTheCounty() {
 		return ask, nil, nil
 	}
 	if key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
 		return ask, nil, err
 	}
-	if shown := k.certificate.shown.Load(); shown != nil {
+	if shown := st.certificate.shown.Load(); shown != nil {
 		ask.Leaf = shown.Certificate[0]
 	}
 	ask.Request, err = x509.CreateCertificateRequest(rand.Reader, &x509.CertificateRequest{}, key)
@@ -203,17 +203,17 @@ func (k *Store) certificateRequest() (ask trust.WebCertRequest, key *ecdsa.Priva
 
 // certificateSources returns the live stations, most likely issuers first: the configured seeds, then posts and
 // centres.
-func (k *Store) certificateSources() (out []alerts.StationID) {
+func (st *Store) certificateSources() (out []alerts.StationID) {
 	rank := func(m gossip.Member) int {
 		switch {
-		case slices.Contains(k.cfg.Seeds, m.Mesh):
+		case slices.Contains(st.cfg.Seeds, m.Mesh):
 			return 0
 		case m.Kind.Trusted():
 			return 1
 		}
 		return 2
 	}
-	members := slices.DeleteFunc(slices.Clone(k.peer.Members()), func(m gossip.Member) bool { return !m.Alive || m.Station == k.self.Station })
+	members := slices.DeleteFunc(slices.Clone(st.peer.Members()), func(m gossip.Member) bool { return !m.Alive || m.Station == st.self.Station })
 	slices.SortStableFunc(members, func(a, b gossip.Member) int { return rank(a) - rank(b) })
 	for _, m := range members {
 		out = append(out, m.Station)
@@ -222,9 +222,9 @@ func (k *Store) certificateSources() (out []alerts.StationID) {
 }
 
 // acceptCertificate stores what another station issued. nil also means that it has nothing newer.
-func (k *Store) acceptCertificate(from alerts.StationID, reply trust.WebCertResponse, key *ecdsa.PrivateKey) error {
+func (st *Store) acceptCertificate(from alerts.StationID, reply trust.WebCertResponse, key *ecdsa.PrivateKey) error {
 	if reply.Root != nil {
-		if err := k.storeWebRoot(*reply.Root); err != nil {
+		if err := st.storeWebRoot(*reply.Root); err != nil {
 			return err
 		}
 	}
@@ -237,7 +237,7 @@ func (k *Store) acceptCertificate(from alerts.StationID, reply trust.WebCertResp
 	private := reply.Key
 	if len(private) > 0 {
 		// The issuer knows the key it sends. Only posts and centres may: they could read this station's pages anyway.
-		if kind, ok := k.keyring.Kind(from); !ok || !kind.Trusted() {
+		if kind, ok := st.keyring.Kind(from); !ok || !kind.Trusted() {
 			return fmt.Errorf("certificates with a private key are accepted from posts and centres only, not from a %s", kind)
 		}
 	} else {
@@ -252,47 +252,47 @@ func (k *Store) acceptCertificate(from alerts.StationID, reply trust.WebCertResp
 			return err
 		}
 	}
-	return k.certificate.use(chain.Bytes(), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
+	return st.certificate.use(chain.Bytes(), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
 }
 
 // storeWebRoot verifies and stores the web authority's root certificate, which office PCs download here.
-func (k *Store) storeWebRoot(w trust.WebRoot) error {
-	if _, err := k.keyring.CheckWebRoot(w); err != nil {
+func (st *Store) storeWebRoot(w trust.WebRoot) error {
+	if _, err := st.keyring.CheckWebRoot(w); err != nil {
 		return fmt.Errorf("the county's web authority: %w", err)
 	}
-	if old := k.webRoot.Swap(&w); old != nil && bytes.Equal(old.DER, w.DER) {
+	if old := st.webRoot.Swap(&w); old != nil && bytes.Equal(old.DER, w.DER) {
 		return nil
 	}
 	b, err := wire.Canonical.Marshal(w)
 	if err == nil {
-		err = disk.WriteFile(filepath.Join(k.cfg.Dir, webRootFile), b, 0o600)
+		err = disk.WriteFile(filepath.Join(st.cfg.Dir, webRootFile), b, 0o600)
 	}
 	if err != nil {
-		k.log.Warn("root certificate of the web authority not stored", zap.Error(err))
+		st.log.Warn("root certificate of the web authority not stored", zap.Error(err))
 	}
 	return nil
 }
 
 // loadWebRoot loads the root certificate that storeWebRoot wrote.
-func (k *Store) loadWebRoot() {
-	b, err := os.ReadFile(filepath.Join(k.cfg.Dir, webRootFile))
+func (st *Store) loadWebRoot() {
+	b, err := os.ReadFile(filepath.Join(st.cfg.Dir, webRootFile))
 	var w trust.WebRoot
 	if err == nil {
 		err = wire.Strict.Unmarshal(b, &w)
 	}
 	if err == nil {
-		_, err = k.keyring.CheckWebRoot(w)
+		_, err = st.keyring.CheckWebRoot(w)
 	}
 	if err == nil {
-		k.webRoot.Store(&w)
+		st.webRoot.Store(&w)
 	} else if !errors.Is(err, fs.ErrNotExist) {
-		k.log.Warn("stored root certificate of the web authority is unreadable; requesting it again", zap.Error(err))
+		st.log.Warn("stored root certificate of the web authority is unreadable; requesting it again", zap.Error(err))
 	}
 }
 
 // WebRoot returns the web authority's root certificate, or nil if it is unknown.
-func (k *Store) WebRoot() []byte {
-	if w := k.webRoot.Load(); w != nil {
+func (st *Store) WebRoot() []byte {
+	if w := st.webRoot.Load(); w != nil {
 		return w.DER
 	}
 	return nil
@@ -300,18 +300,18 @@ func (k *Store) WebRoot() []byte {
 
 // openWebAuthority creates the county's web authority at the station that has the county's authority, for the domain
 // of that station's URL.
-func (k *Store) openWebAuthority() {
-	k.loadWebRoot()
-	domain, ok := strings.CutPrefix(config.HostOf(k.cfg.URL), string(k.self.Station)+".")
-	if k.authority == nil || k.cfg.Demo || !ok {
+func (st *Store) openWebAuthority() {
+	st.loadWebRoot()
+	domain, ok := strings.CutPrefix(config.HostOf(st.cfg.URL), string(st.self.Station)+".")
+	if st.authority == nil || st.cfg.Demo || !ok {
 		return
 	}
-	if _, err := k.authority.WebAuthority(); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := st.authority.WebAuthority(); !errors.Is(err, fs.ErrNotExist) {
 		return
 	}
-	if _, err := k.authority.CreateWebAuthority(domain, false); err != nil {
-		k.log.Warn("web authority not created", zap.Error(err))
+	if _, err := st.authority.CreateWebAuthority(domain, false); err != nil {
+		st.log.Warn("web authority not created", zap.Error(err))
 		return
 	}
-	k.log.Info("web authority created", zap.String("domain", domain))
+	st.log.Info("web authority created", zap.String("domain", domain))
 }

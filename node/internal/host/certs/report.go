@@ -11,20 +11,20 @@ import (
 )
 
 // report registers what an operator sees of the certificates.
-func (k *Store) report() {
-	k.monitor.Warn(k.warnings)
-	k.monitor.Trouble(k.troubles)
-	k.monitor.Include("certificates.json", func() any { return k.Certificates() })
-	k.monitor.Hide(hideSecrets)
-	k.monitor.Gauge("hive_certificate_expires_seconds", "Until when the certificate that browsers see is good, as Unix time; 0: there is none.", func() float64 {
-		if shown := k.Shown(); shown != nil {
+func (st *Store) report() {
+	st.monitor.Warn(st.warnings)
+	st.monitor.Trouble(st.troubles)
+	st.monitor.Include("certificates.json", func() any { return st.Certificates() })
+	st.monitor.Hide(hideSecrets)
+	st.monitor.Gauge("hive_certificate_expires_seconds", "Until when the certificate that browsers see is good, as Unix time; 0: there is none.", func() float64 {
+		if shown := st.Shown(); shown != nil {
 			return float64(shown.NotAfter.Unix())
 		}
 		return 0
 	})
 	ofEach := func(name, help string, value func(Status) float64) {
-		k.monitor.Gauges(name, help, []string{"use", "name"}, func(sample monitor.Sample) {
-			for _, s := range slices.Concat(k.ownCertificates(), k.handedOutCertificates()) {
+		st.monitor.Gauges(name, help, []string{"use", "name"}, func(sample monitor.Sample) {
+			for _, s := range slices.Concat(st.ownCertificates(), st.handedOutCertificates()) {
 				sample(value(s), string(s.Use), s.Name)
 			}
 		})
@@ -41,20 +41,20 @@ func (k *Store) report() {
 }
 
 // warnings lists what prevents people from opening this station in a browser, and certificates that were not renewed.
-func (k *Store) warnings() []alerts.Text {
-	out := slices.Concat(k.certificate.warnings(), k.expiryWarnings())
-	if k.acme != nil {
-		return append(out, k.acmeWarnings()...)
+func (st *Store) warnings() []alerts.Text {
+	out := slices.Concat(st.certificate.warnings(), st.expiryWarnings())
+	if st.acme != nil {
+		return append(out, st.acmeWarnings()...)
 	}
-	if !k.cfg.Demo && !config.IsLoopback(k.cfg.HTTP) && k.Shown() == nil && len(k.certificate.warnings()) == 0 {
-		out = append(out, k.certificate.missingWarning())
+	if !st.cfg.Demo && !config.IsLoopback(st.cfg.HTTP) && st.Shown() == nil && len(st.certificate.warnings()) == 0 {
+		out = append(out, st.certificate.missingWarning())
 	}
 	return out
 }
 
 // Until returns when the first of this station's own certificates ends.
-func (k *Store) Until() (first time.Time) {
-	for _, s := range k.ownCertificates() {
+func (st *Store) Until() (first time.Time) {
+	for _, s := range st.ownCertificates() {
 		if until := time.Time(s.Until); s.Use != UseWebRoot && (first.IsZero() || until.Before(first)) {
 			first = until
 		}

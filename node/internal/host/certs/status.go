@@ -45,30 +45,30 @@ type Status struct {
 const handedOutRefresh = 10 * time.Minute
 
 // Certificates lists the certificates on which this station depends, and those that it hands out.
-func (k *Store) Certificates() []Status {
-	k.readHandedOut()
-	return append(k.ownCertificates(), k.handedOutCertificates()...)
+func (st *Store) Certificates() []Status {
+	st.readHandedOut()
+	return append(st.ownCertificates(), st.handedOutCertificates()...)
 }
 
-func (k *Store) ownCertificates() (list []Status) {
-	now := k.peer.Now()
-	if shown := k.certificate.shown.Load(); shown != nil {
+func (st *Store) ownCertificates() (list []Status) {
+	now := st.peer.Now()
+	if shown := st.certificate.shown.Load(); shown != nil {
 		s := certificateStatus(UseWeb, shown.Leaf, now)
 		s.RenewalZh, s.Renewal = "由本县签发，每天申请两次", "the county issues a new one; asked for twice a day"
-		if s.File = k.cfg.Certificate.Cert; s.File != "" {
+		if s.File = st.cfg.Certificate.Cert; s.File != "" {
 			s.RenewalZh, s.Renewal = "由写这个文件的程序续期，10 秒内重新读取", "whatever writes the file; read again within 10 s"
-		} else if k.acme != nil {
+		} else if st.acme != nil {
 			s.RenewalZh, s.Renewal = "有效期剩三分之一时通过 ACME 自动续期", "by itself, by ACME, when a third of its life is left"
 		}
 		list = append(list, s)
 	}
-	if own, err := k.MeshCertificate(); err == nil {
+	if own, err := st.MeshCertificate(); err == nil {
 		s := certificateStatus(UseMesh, own, now)
-		s.Name = string(k.self.Station)
+		s.Name = string(st.self.Station)
 		s.RenewalZh, s.Renewal = "最后一年自动续期", "by itself, in its last year"
 		list = append(list, s)
 	}
-	if root, err := x509.ParseCertificate(k.WebRoot()); err == nil {
+	if root, err := x509.ParseCertificate(st.WebRoot()); err == nil {
 		s := certificateStatus(UseWebRoot, root, now)
 		s.RenewalZh, s.Renewal = "运行 hive authority web --anew，再装到每台办公电脑上", "hive authority web --anew; then install it on each office PC"
 		list = append(list, s)
@@ -77,10 +77,10 @@ func (k *Store) ownCertificates() (list []Status) {
 }
 
 // MeshCertificate returns the certificate by which other stations know this one.
-func (k *Store) MeshCertificate() (*x509.Certificate, error) {
-	der, ok := k.keyring.Cert(k.self.Station)
+func (st *Store) MeshCertificate() (*x509.Certificate, error) {
+	der, ok := st.keyring.Cert(st.self.Station)
 	if !ok {
-		return k.firstCert, nil
+		return st.firstCert, nil
 	}
 	return x509.ParseCertificate(der)
 }
@@ -96,9 +96,9 @@ func certificateStatus(use Use, c *x509.Certificate, now time.Time) Status {
 }
 
 // watchHandedOut reads the certificates of other stations until ctx ends. /readyz and /metrics must not: the disk may hang.
-func (k *Store) watchHandedOut(ctx context.Context) {
-	for k.cfg.Certificate.Others != "" {
-		k.readHandedOut()
+func (st *Store) watchHandedOut(ctx context.Context) {
+	for st.cfg.Certificate.Others != "" {
+		st.readHandedOut()
 		select {
 		case <-ctx.Done():
 			return
@@ -108,31 +108,31 @@ func (k *Store) watchHandedOut(ctx context.Context) {
 }
 
 // handedOutCertificates returns what readHandedOut read last.
-func (k *Store) handedOutCertificates() []Status {
-	if list := k.handedOut.Load(); list != nil {
+func (st *Store) handedOutCertificates() []Status {
+	if list := st.handedOut.Load(); list != nil {
 		return *list
 	}
 	return nil
 }
 
-func (k *Store) readHandedOut() {
-	if k.cfg.Certificate.Others == "" {
+func (st *Store) readHandedOut() {
+	if st.cfg.Certificate.Others == "" {
 		return
 	}
-	files, _ := filepath.Glob(filepath.Join(k.cfg.Certificate.Others, "*.crt")) // fails for a malformed pattern only
+	files, _ := filepath.Glob(filepath.Join(st.cfg.Certificate.Others, "*.crt")) // fails for a malformed pattern only
 	list := make([]Status, 0, len(files))
 	for _, file := range files {
 		s := Status{Use: UseOther}
 		if leaf, err := readLeaf(file); err != nil {
 			s.Error = err.Error()
 		} else {
-			s = certificateStatus(UseOther, leaf, k.peer.Now())
+			s = certificateStatus(UseOther, leaf, st.peer.Now())
 		}
 		s.Name, s.File = strings.TrimSuffix(filepath.Base(file), ".crt"), file
 		s.RenewalZh, s.Renewal = "由写这个文件的程序续期，该站每天来取两次", "whatever writes the file; the station fetches it twice a day"
 		list = append(list, s)
 	}
-	k.handedOut.Store(&list)
+	st.handedOut.Store(&list)
 }
 
 // readLeaf reads the first certificate of a PEM file.
@@ -153,16 +153,16 @@ func readLeaf(path string) (*x509.Certificate, error) {
 }
 
 // expiryWarnings reports certificates that should have been renewed. The web certificate has warnings of its own.
-func (k *Store) expiryWarnings() (out []alerts.Text) {
-	if k.cfg.Demo {
+func (st *Store) expiryWarnings() (out []alerts.Text) {
+	if st.cfg.Demo {
 		return nil
 	}
-	for _, s := range k.ownCertificates() {
+	for _, s := range st.ownCertificates() {
 		if s.Soon && s.Use != UseWeb {
-			out = append(out, alerts.Textf("%s 的证书（%s）：%s。%s", "certificate of %s (%s): %s; renewed by: %s", s.Name, s.Use, s.end(), alerts.Text{Zh: k.advice(s.Use).Zh, En: s.Renewal}))
+			out = append(out, alerts.Textf("%s 的证书（%s）：%s。%s", "certificate of %s (%s): %s; renewed by: %s", s.Name, s.Use, s.end(), alerts.Text{Zh: st.advice(s.Use).Zh, En: s.Renewal}))
 		}
 	}
-	late := slices.DeleteFunc(slices.Clone(k.handedOutCertificates()), func(s Status) bool { return !s.Soon && s.Error == "" })
+	late := slices.DeleteFunc(slices.Clone(st.handedOutCertificates()), func(s Status) bool { return !s.Soon && s.Error == "" })
 	if len(late) == 0 {
 		return out
 	}

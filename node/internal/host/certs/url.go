@@ -18,30 +18,30 @@ func outsideURL(name, port string) string {
 
 // outside returns the station's public URL: the configured one, else one built from the name in its certificate, else
 // "".
-func (k *Store) outside() string {
-	if k.cfg.Demo {
+func (st *Store) outside() string {
+	if st.cfg.Demo {
 		return ""
 	}
-	if k.cfg.URL != "" {
-		u, err := url.Parse(k.cfg.URL)
+	if st.cfg.URL != "" {
+		u, err := url.Parse(st.cfg.URL)
 		if err != nil {
 			return "" // Check has refused it
 		}
 		return "https://" + strings.TrimSuffix(strings.ToLower(u.Host), ":443")
 	}
-	if name := k.certificate.name(string(k.self.Station)); name != "" {
-		return outsideURL(name, config.PortOf(k.addr.String()))
+	if name := st.certificate.name(string(st.self.Station)); name != "" {
+		return outsideURL(name, config.PortOf(st.addr.String()))
 	}
 	return ""
 }
 
 // URL returns the station's public URL, or its local one if it has no public URL.
-func (k *Store) URL() string {
-	if out := k.outside(); out != "" {
+func (st *Store) URL() string {
+	if out := st.outside(); out != "" {
 		return out
 	}
-	return k.LocalURL()
+	return st.LocalURL()
 }
 
 // LocalURL returns the URL at which programs on this machine reach the station.
-func (k *Store) LocalURL() string { return "http://" + k.addr.String() }
+func (st *Store) LocalURL() string { return "http://" + st.addr.String() }

@@ -15,16 +15,16 @@ type Requests struct {
 }
 
 // For returns what the open incidents ask of each of the people now. It keeps the map of people.
-func (t *Requests) For(r *alerts.Rules, open []*alerts.Incident, people map[alerts.PersonID]alerts.Subject, now time.Time) map[alerts.PersonID][]Request {
+func (rs *Requests) For(r *alerts.Rules, open []*alerts.Incident, people map[alerts.PersonID]alerts.Subject, now time.Time) map[alerts.PersonID][]Request {
 	changed := map[alerts.PersonID]alerts.Subject{}
 	for id, who := range people {
-		if !reflect.DeepEqual(who, t.people[id]) {
+		if !reflect.DeepEqual(who, rs.people[id]) {
 			changed[id] = who
 		}
 	}
 	incidents, out := make(map[*alerts.Incident]*waiting, len(open)), map[alerts.PersonID][]Request{}
 	for _, i := range open {
-		w, among := t.incidents[i], changed
+		w, among := rs.incidents[i], changed
 		if w == nil || w.outdated(r, now) {
 			w, among = newWaiting(r, i, now), people
 		}
@@ -36,7 +36,7 @@ func (t *Requests) For(r *alerts.Rules, open []*alerts.Incident, people map[aler
 			}
 		}
 	}
-	t.people, t.incidents = people, incidents
+	rs.people, rs.incidents = people, incidents
 	return out
 }
 

@@ -77,28 +77,28 @@ type Library struct {
 
 // New returns a keeper that fetches nothing before Start.
 func New(cfg Config) *Library {
-	m := &Library{
+	lib := &Library{
 		peer: cfg.Peer, county: cfg.County, view: cfg.View, door: cfg.Door, log: cfg.Monitor.Log(), router: roads.NewRouter(),
 		wake: make(chan struct{}, 1), roadsWake: make(chan struct{}, 1), previews: map[alerts.PersonID]preview{},
 	}
-	cfg.Monitor.Warn(m.warnings)
-	return m
+	cfg.Monitor.Warn(lib.warnings)
+	return lib
 }
 
 // Start follows the directory until Close.
-func (m *Library) Start() {
-	m.nextCheck = time.Now().Add(mapCheckDelay)
-	unwatch := m.view.Watch(func(c api.Change) {
+func (lib *Library) Start() {
+	lib.nextCheck = time.Now().Add(mapCheckDelay)
+	unwatch := lib.view.Watch(func(c api.Change) {
 		if c.ConfigChanged {
-			signal(m.roadsWake)
+			signal(lib.roadsWake)
 		}
 	})
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	running.Go(func() { m.run(ctx) })
-	running.Go(func() { m.keepRoads(ctx) })
-	running.Go(func() { m.router.Run(ctx) })
-	m.stop = func() {
+	running.Go(func() { lib.run(ctx) })
+	running.Go(func() { lib.keepRoads(ctx) })
+	running.Go(func() { lib.router.Run(ctx) })
+	lib.stop = func() {
 		unwatch()
 		cancel()
 		running.Wait()
@@ -106,8 +106,8 @@ func (m *Library) Start() {
 }
 
 // Close ends what Start began.
-func (m *Library) Close() error {
-	m.stop()
+func (lib *Library) Close() error {
+	lib.stop()
 	return nil
 }
 

@@ -33,51 +33,51 @@ func (u *upload) Preview(ctx context.Context, by alerts.Subject, as api.MapSetti
 }
 
 // compare makes a map the admin's preview, against the one in force now.
-func (m *Library) compare(ctx context.Context, by alerts.Subject, made built) api.MapPreview {
-	now, _ := m.peer.Directory().BaseMap()
+func (lib *Library) compare(ctx context.Context, by alerts.Subject, made built) api.MapPreview {
+	now, _ := lib.peer.Directory().BaseMap()
 	p := preview{built: made, confirm: rand.Text(), inForce: now.Version, until: time.Now().Add(previewTime)}
-	m.mu.Lock()
-	m.previews[by.Person] = p
-	m.mu.Unlock()
-	at := m.peer.Now()
-	view := m.mapView(alerts.MapVersion{MapSet: made.set, Version: now.Version + 1, Ref: alerts.Ref{By: by.Person, At: at}})
-	return api.MapPreview{Map: *view, Imported: made.imported, Warnings: m.review(ctx, made, view), Confirm: p.confirm, Until: alerts.Stamp(at.Add(previewTime))}
+	lib.mu.Lock()
+	lib.previews[by.Person] = p
+	lib.mu.Unlock()
+	at := lib.peer.Now()
+	view := lib.mapView(alerts.MapVersion{MapSet: made.set, Version: now.Version + 1, Ref: alerts.Ref{By: by.Person, At: at}})
+	return api.MapPreview{Map: *view, Imported: made.imported, Warnings: lib.review(ctx, made, view), Confirm: p.confirm, Until: alerts.Stamp(at.Add(previewTime))}
 }
 
 // ConfirmMap puts an admin's preview in force. Errors are *api.Problem and those of Door.Govern. The refusal of a stale
 // preview carries a new one, so that the files need not be uploaded again.
-func (m *Library) ConfirmMap(ctx context.Context, by alerts.Subject, confirm string) (api.Submitted, error) {
-	m.mu.Lock()
-	p, ok := m.previews[by.Person]
-	m.mu.Unlock()
-	if !ok || p.confirm != confirm || time.Now().After(p.until) || !m.peer.Maps().Has(p.set.SHA256) {
+func (lib *Library) ConfirmMap(ctx context.Context, by alerts.Subject, confirm string) (api.Submitted, error) {
+	lib.mu.Lock()
+	p, ok := lib.previews[by.Person]
+	lib.mu.Unlock()
+	if !ok || p.confirm != confirm || time.Now().After(p.until) || !lib.peer.Maps().Has(p.set.SHA256) {
 		return api.Submitted{}, api.NewProblem(http.StatusConflict, "preview_expired",
 			"the preview has expired, so nothing was changed; upload the files again", "")
 	}
 	if p.made != nil {
 		return *p.made, nil
 	}
-	if now, _ := m.peer.Directory().BaseMap(); now.Version != p.inForce {
+	if now, _ := lib.peer.Directory().BaseMap(); now.Version != p.inForce {
 		stale := errStale()
-		stale.Preview = new(m.compare(ctx, by, p.built))
+		stale.Preview = new(lib.compare(ctx, by, p.built))
 		return api.Submitted{}, stale
 	}
-	t, err := m.door.Govern(ctx, by, confirm, &p.set)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if err == nil && m.previews[by.Person].confirm == confirm {
+	t, err := lib.door.Govern(ctx, by, confirm, &p.set)
+	lib.mu.Lock()
+	defer lib.mu.Unlock()
+	if err == nil && lib.previews[by.Person].confirm == confirm {
 		p.made = &t
-		m.previews[by.Person] = p
+		lib.previews[by.Person] = p
 	}
 	return t, err
 }
 
 // previewed forgets the previews that have expired, and returns the maps of the others.
-func (m *Library) previewed() (all []alerts.Hash) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	maps.DeleteFunc(m.previews, func(_ alerts.PersonID, p preview) bool { return time.Now().After(p.until) })
-	for _, p := range m.previews {
+func (lib *Library) previewed() (all []alerts.Hash) {
+	lib.mu.Lock()
+	defer lib.mu.Unlock()
+	maps.DeleteFunc(lib.previews, func(_ alerts.PersonID, p preview) bool { return time.Now().After(p.until) })
+	for _, p := range lib.previews {
 		all = append(all, p.set.SHA256)
 	}
 	return all

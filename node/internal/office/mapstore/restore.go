@@ -18,26 +18,26 @@ const restoreWait = 8 * time.Second
 
 // RestoreMap puts back what was in force before version inForce: the previous map, or none. Errors are *api.Problem and
 // those of Door.Govern.
-func (m *Library) RestoreMap(ctx context.Context, by alerts.Subject, clientID string, inForce uint64) (api.Submitted, error) {
-	if !m.importing.TryLock() {
+func (lib *Library) RestoreMap(ctx context.Context, by alerts.Subject, clientID string, inForce uint64) (api.Submitted, error) {
+	if !lib.importing.TryLock() {
 		return api.Submitted{}, api.NewProblem(http.StatusConflict, "map_busy", "another map is being imported at this station; try again when it is finished", "")
 	}
-	defer m.importing.Unlock()
-	d := m.peer.Directory()
+	defer lib.importing.Unlock()
+	d := lib.peer.Directory()
 	now, _ := d.BaseMap()
 	if now.Version != inForce || inForce == 0 {
 		return api.Submitted{}, errStale()
 	}
 	before := previous(d)
-	if h := before.SHA256; !h.IsZero() && h != now.SHA256 && !m.peer.Maps().Has(h) {
-		if err := m.fetchPrevious(ctx, before); err != nil {
+	if h := before.SHA256; !h.IsZero() && h != now.SHA256 && !lib.peer.Maps().Has(h) {
+		if err := lib.fetchPrevious(ctx, before); err != nil {
 			return api.Submitted{}, err
 		}
 	}
-	if now, _ := m.peer.Directory().BaseMap(); now.Version != inForce { // fetching takes a while
+	if now, _ := lib.peer.Directory().BaseMap(); now.Version != inForce { // fetching takes a while
 		return api.Submitted{}, errStale()
 	}
-	return m.door.Govern(ctx, by, clientID, &before)
+	return lib.door.Govern(ctx, by, clientID, &before)
 }
 
 func errStale() *api.Problem {
@@ -57,10 +57,10 @@ func previous(d *alerts.Directory) alerts.MapSet {
 }
 
 // fetchPrevious gets the previous map from other stations: this one may have joined later.
-func (m *Library) fetchPrevious(ctx context.Context, before alerts.MapSet) error {
+func (lib *Library) fetchPrevious(ctx context.Context, before alerts.MapSet) error {
 	ctx, cancel := context.WithTimeout(ctx, restoreWait)
 	defer cancel()
-	_, err := m.peer.FetchMap(ctx, cluster.MapName(before))
+	_, err := lib.peer.FetchMap(ctx, cluster.MapName(before))
 	switch {
 	case err == nil:
 		return nil

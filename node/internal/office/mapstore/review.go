@@ -29,8 +29,8 @@ type placedStation struct {
 	at   alerts.Point
 }
 
-func (m *Library) placed() (all []placedStation) {
-	for _, s := range m.county.Listed() {
+func (lib *Library) placed() (all []placedStation) {
+	for _, s := range lib.county.Listed() {
 		if s.Place != nil && *s.Place != (alerts.Point{}) {
 			all = append(all, placedStation{cmp.Or(s.Name, string(s.ID)), *s.Place})
 		}
@@ -46,8 +46,8 @@ func (s placedStation) from(set alerts.MapSet) float64 {
 }
 
 // checkPlace refuses a map of somewhere else.
-func (m *Library) checkPlace(set alerts.MapSet) error {
-	all := m.placed()
+func (lib *Library) checkPlace(set alerts.MapSet) error {
+	all := lib.placed()
 	if len(all) == 0 {
 		return nil
 	}
@@ -60,13 +60,13 @@ func (m *Library) checkPlace(set alerts.MapSet) error {
 }
 
 // review says what a map lacks, and what it would take away.
-func (m *Library) review(ctx context.Context, made built, view *api.MapView) []alerts.Text {
+func (lib *Library) review(ctx context.Context, made built, view *api.MapView) []alerts.Text {
 	out := []alerts.Text{}
 	if made.imported != nil {
 		out = append(out, made.imported.Warnings...)
 	}
 	var outside []string
-	for _, s := range m.placed() {
+	for _, s := range lib.placed() {
 		if s.from(made.set) > offMap {
 			outside = append(outside, s.name)
 		}
@@ -75,9 +75,9 @@ func (m *Library) review(ctx context.Context, made built, view *api.MapView) []a
 		slices.Sort(outside)
 		out = append(out, alerts.Textf("有 %d 个村庄站点在这张图的范围之外：%s", "villages and stations outside this map (%d): %s", len(outside), listOf(outside)))
 	}
-	now := m.mapHere()
-	out = append(out, m.reviewLayers(now, made.layers)...)
-	return append(out, m.reviewRoads(ctx, now, view)...)
+	now := lib.mapHere()
+	out = append(out, lib.reviewLayers(now, made.layers)...)
+	return append(out, lib.reviewRoads(ctx, now, view)...)
 }
 
 func listOf(names []string) alerts.Text {
@@ -88,11 +88,11 @@ func listOf(names []string) alerts.Text {
 }
 
 // reviewLayers names the layers that screens draw now, and would not any more. now may be nil.
-func (m *Library) reviewLayers(now *api.MapView, layers []string) []alerts.Text {
+func (lib *Library) reviewLayers(now *api.MapView, layers []string) []alerts.Text {
 	if now == nil {
 		return nil
 	}
-	f, err := m.OpenMap(now.ID)
+	f, err := lib.OpenMap(now.ID)
 	if err != nil {
 		return nil
 	}
@@ -112,8 +112,8 @@ func (m *Library) reviewLayers(now *api.MapView, layers []string) []alerts.Text 
 }
 
 // reviewRoads says if travel times would be computed on no roads, or on less than half of today's. now may be nil.
-func (m *Library) reviewRoads(ctx context.Context, now, next *api.MapView) []alerts.Text {
-	g, err := m.readRoads(ctx, next)
+func (lib *Library) reviewRoads(ctx context.Context, now, next *api.MapView) []alerts.Text {
+	g, err := lib.readRoads(ctx, next)
 	if errors.Is(err, roads.ErrTooMany) {
 		return []alerts.Text{{Zh: "这张图的道路太多，算不了路程，到场时间将按直线距离估算。请裁剪到本县范围",
 			En: "this map has too many roads for routing, so travel times would go by distance; cut it to the county"}}
@@ -126,7 +126,7 @@ func (m *Library) reviewRoads(ctx context.Context, now, next *api.MapView) []ale
 		return nil
 	}
 	junctions, _ := g.Size()
-	if g, err = m.readRoads(ctx, now); err != nil {
+	if g, err = lib.readRoads(ctx, now); err != nil {
 		return nil
 	}
 	if had, _ := g.Size(); 2*junctions < had {

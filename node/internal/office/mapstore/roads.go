@@ -23,7 +23,7 @@ const (
 )
 
 // Router searches routes on the base map; without a map it finds none.
-func (m *Library) Router() *roads.Router { return m.router }
+func (lib *Library) Router() *roads.Router { return lib.router }
 
 // roadSource identifies a map and the territory that selects its relevant part.
 type roadSource struct {
@@ -32,7 +32,7 @@ type roadSource struct {
 }
 
 // keepRoads loads the roads of the base map for routing, until ctx ends.
-func (m *Library) keepRoads(ctx context.Context) {
+func (lib *Library) keepRoads(ctx context.Context) {
 	first := time.NewTimer(roadsDelay)
 	defer first.Stop()
 	select {
@@ -41,9 +41,9 @@ func (m *Library) keepRoads(ctx context.Context) {
 		return
 	}
 	for {
-		m.updateRoads(ctx)
+		lib.updateRoads(ctx)
 		select {
-		case <-m.roadsWake:
+		case <-lib.roadsWake:
 		case <-ctx.Done():
 			return
 		}
@@ -51,23 +51,23 @@ func (m *Library) keepRoads(ctx context.Context) {
 }
 
 // updateRoads reads the roads again if the map or the territory changed.
-func (m *Library) updateRoads(ctx context.Context) {
-	here := m.mapHere()
-	if here == nil || here.ID != m.loaded.id {
-		m.router.SetGraph(nil)
-		m.loaded = roadSource{}
+func (lib *Library) updateRoads(ctx context.Context) {
+	here := lib.mapHere()
+	if here == nil || here.ID != lib.loaded.id {
+		lib.router.SetGraph(nil)
+		lib.loaded = roadSource{}
 	}
 	if here == nil {
 		return
 	}
-	if is := (roadSource{here.ID, m.county.Territory().Version}); is != m.loaded && m.loadRoads(ctx, here) {
-		m.loaded = is
+	if is := (roadSource{here.ID, lib.county.Territory().Version}); is != lib.loaded && lib.loadRoads(ctx, here) {
+		lib.loaded = is
 	}
 }
 
 // mapHere returns the base map that this station has complete and screens draw, or nil.
-func (m *Library) mapHere() *api.MapView {
-	now := m.BaseMap()
+func (lib *Library) mapHere() *api.MapView {
+	now := lib.BaseMap()
 	if now != nil && !now.Here {
 		return now.Before
 	}
@@ -75,10 +75,10 @@ func (m *Library) mapHere() *api.MapView {
 }
 
 // loadRoads loads a map's roads into the router; false means that it may be retried. A map without roads is valid.
-func (m *Library) loadRoads(ctx context.Context, here *api.MapView) bool {
+func (lib *Library) loadRoads(ctx context.Context, here *api.MapView) bool {
 	began := time.Now()
-	g, err := m.readRoads(ctx, here)
-	log := m.log.Named("roads")
+	g, err := lib.readRoads(ctx, here)
+	log := lib.log.Named("roads")
 	switch {
 	case ctx.Err() != nil:
 		return false
@@ -91,12 +91,12 @@ func (m *Library) loadRoads(ctx context.Context, here *api.MapView) bool {
 		junctions, points := g.Size()
 		log.Info("road graph loaded", zap.Int("junctions", junctions), zap.Int("points", points), zap.Duration("took", time.Since(began)))
 	}
-	m.router.SetGraph(g)
+	lib.router.SetGraph(g)
 	return true
 }
 
-func (m *Library) readRoads(ctx context.Context, here *api.MapView) (*roads.Graph, error) {
-	f, err := m.OpenMap(here.ID)
+func (lib *Library) readRoads(ctx context.Context, here *api.MapView) (*roads.Graph, error) {
+	f, err := lib.OpenMap(here.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -105,12 +105,12 @@ func (m *Library) readRoads(ctx context.Context, here *api.MapView) (*roads.Grap
 	if err != nil {
 		return nil, err
 	}
-	return roads.Read(ctx, a, here.Datum, m.roadArea(a.Header.Bounds))
+	return roads.Read(ctx, a, here.Datum, lib.roadArea(a.Header.Bounds))
 }
 
 // roadArea returns the part of the map in which routes are needed: the map may cover a whole province.
-func (m *Library) roadArea(of roads.Area) roads.Area {
-	in := m.countyArea(roadMargin)
+func (lib *Library) roadArea(of roads.Area) roads.Area {
+	in := lib.countyArea(roadMargin)
 	if in == (roads.Area{}) {
 		return of
 	}
@@ -119,7 +119,7 @@ func (m *Library) roadArea(of roads.Area) roads.Area {
 
 // countyArea returns the rectangle around the county's areas and stations, with a margin in metres. It is zero if none of them
 // has a place.
-func (m *Library) countyArea(margin float64) roads.Area {
+func (lib *Library) countyArea(margin float64) roads.Area {
 	const degree = 111_320 // metres of latitude
 	in := roads.Area{West: 180, South: 90, East: -180, North: -90}
 	add := func(p *alerts.Point, radius float64) {
@@ -130,10 +130,10 @@ func (m *Library) countyArea(margin float64) roads.Area {
 		east := north / math.Cos(p.Lat*math.Pi/180)
 		in = roads.Area{West: min(in.West, p.Lon-east), South: min(in.South, p.Lat-north), East: max(in.East, p.Lon+east), North: max(in.North, p.Lat+north)}
 	}
-	for _, a := range m.county.Territory().Areas {
+	for _, a := range lib.county.Territory().Areas {
 		add(a.Centre, a.Radius)
 	}
-	for _, s := range m.placed() {
+	for _, s := range lib.placed() {
 		add(&s.at, 0)
 	}
 	if in.West > in.East {

@@ -43,8 +43,8 @@ type upload struct {
 }
 
 // NewMap begins the upload of a map of about size bytes. One is taken at a time.
-func (m *Library) NewMap(size int64) (api.MapUpload, error) {
-	u, err := m.newUpload(size)
+func (lib *Library) NewMap(size int64) (api.MapUpload, error) {
+	u, err := lib.newUpload(size)
 	if err != nil {
 		return nil, err
 	}
@@ -52,25 +52,25 @@ func (m *Library) NewMap(size int64) (api.MapUpload, error) {
 }
 
 // CheckMap is NewMap for a preview.
-func (m *Library) CheckMap(size int64) (api.MapCheck, error) {
-	u, err := m.newUpload(size)
+func (lib *Library) CheckMap(size int64) (api.MapCheck, error) {
+	u, err := lib.newUpload(size)
 	if err != nil {
 		return nil, err
 	}
 	return u, nil
 }
 
-func (m *Library) newUpload(size int64) (*upload, error) {
-	if older := m.county.OlderStations(alerts.FormatMap); len(older) > 0 {
+func (lib *Library) newUpload(size int64) (*upload, error) {
+	if older := lib.county.OlderStations(alerts.FormatMap); len(older) > 0 {
 		return nil, &api.OlderStationsError{Stations: older}
 	}
-	if err := m.peer.Maps().Room(max(size, 0)); err != nil {
+	if err := lib.peer.Maps().Room(max(size, 0)); err != nil {
 		return nil, mapError(err)
 	}
-	if !m.importing.TryLock() {
+	if !lib.importing.TryLock() {
 		return nil, api.ErrMapBusy
 	}
-	return &upload{keeper: m}, nil
+	return &upload{keeper: lib}, nil
 }
 
 // Add implements api.MapUpload.
