@@ -104,7 +104,7 @@ $(PEERS):
 	printf '%s\n' '#!/bin/sh' 'at=$$(dirname "$$0")' 'LD_LIBRARY_PATH=$$(printf %s: "$$at"/usr/lib/*-linux-* "$$at"/usr/lib/*-linux-*/$@ "$$at"/lib/*-linux-*)$$at exec "$$at"/usr/*bin/$@ "$$@"' >$@; \
 	chmod +x $@
 
-check: ui ## what a contributor runs before a commit: format, vet, staticcheck, types, lint, and that imports and planted bugs fit
+check: ui ## what a contributor runs before a commit: format, vet, staticcheck, types, lint, the order of imports, and that the patches of make mutants apply
 	@bad="$$(gofmt -l $(GO_FILES))"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }
 	GOGC=400 go vet ./...
 	GOGC=400 go run $(STATICCHECK) ./...
