@@ -258,6 +258,7 @@ var _ interface {
 	Intake() intake.Intake
 	CheckPIN(i *alerts.Incident, pin string) (right, known bool)
 	AwaitInForce(context.Context, api.Submitted, time.Duration) (api.Kept, error)
+	AwaitShown(context.Context)
 } = rooms{}
 
 func (r rooms) Intake() intake.Intake { return r.intake }

@@ -131,6 +131,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 	if described != nil {
 		_, _ = s.tracked.Do(ctx, c.who.Subject, t.Incident, d.ID+"/described", nil, described) // the action stands without it
 	}
+	s.tracker.awaitShown(ctx, c)
 	return s.tracker.respond(ctx, c, in.Prefer, t)
 }
 

@@ -37,6 +37,13 @@ func (e eventTracker) await(ctx context.Context, t api.Submitted, wait time.Dura
 	return e.station.AwaitInForce(ctx, t, wait)
 }
 
+// awaitShown gives the view what is left of diskWait to show a request's events. The client's next action is checked against the view.
+func (e eventTracker) awaitShown(ctx context.Context, c *call) {
+	ctx, cancel := context.WithDeadline(ctx, c.arrived.Add(diskWait))
+	defer cancel()
+	e.station.AwaitShown(ctx)
+}
+
 // respond returns how an event is stored, after waiting as the client prefers. Once a client is told that the event is
 // recorded, its next request sees it.
 func (e eventTracker) respond(ctx context.Context, c *call, prefer string, t api.Submitted) (*submittedOutput, error) {

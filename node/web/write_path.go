@@ -17,6 +17,8 @@ type writePath interface {
 	// AwaitInForce waits, at most for wait, until an event is recorded and every read sees it. It returns how the event is
 	// stored by then, or a *api.Refusal.
 	AwaitInForce(ctx context.Context, t api.Submitted, wait time.Duration) (api.Kept, error)
+	// AwaitShown waits until reads see all that was submitted here before, recorded or not, or until ctx ends.
+	AwaitShown(ctx context.Context)
 }
 
 func writePathOf(cfg Config) writePath {
@@ -34,6 +36,9 @@ type plainStation struct {
 }
 
 func (s plainStation) Intake() intake.Intake { return s.intake }
+
+// AwaitShown does not wait: a Station has no way to say what its view still lacks.
+func (plainStation) AwaitShown(context.Context) {}
 
 func (s plainStation) AwaitInForce(ctx context.Context, t api.Submitted, wait time.Duration) (api.Kept, error) {
 	ctx, cancel := context.WithTimeout(ctx, wait)

@@ -35,6 +35,9 @@ func (d *Door) AwaitInForce(ctx context.Context, t api.Submitted, wait time.Dura
 	return kept, nil
 }
 
+// AwaitShown waits until the view includes every event that was submitted before, recorded or not, or until ctx ends.
+func (d *Door) AwaitShown(ctx context.Context) { d.view.CatchUp(ctx) }
+
 // AwaitRecord calls done now and whenever a record has new entries, until it returns true. It returns false if ctx ends first.
 func (d *Door) AwaitRecord(ctx context.Context, done func() bool) bool {
 	for ctx.Err() == nil {
