@@ -34,6 +34,9 @@ type probes struct {
 	comparedAt  time.Time
 	differences int              // in a row
 	differing   alerts.StationID // whose digest differed last
+	answeredAt  time.Time        // when a probe was last answered by a packet
+	mute        alerts.StationID // answers on streams only, and is due for an exchange
+	muteAt      time.Time        // when such a station was last noted
 }
 
 // AckPayload implements memberlist.PingDelegate.
@@ -67,6 +70,7 @@ func (p *probes) NotifyPingComplete(other *memberlist.Node, _ time.Duration, dig
 func (p *probes) compare(with alerts.StationID, digest []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	p.answeredAt = time.Now()
 	if time.Since(p.comparedAt) < probeRest {
 		return
 	}
@@ -76,15 +80,34 @@ func (p *probes) compare(with alerts.StationID, digest []byte) {
 	}
 }
 
+// exchangeRule returns after how many differing digests lists are exchanged, and after how long without any digest.
+func (p *probes) exchangeRule() (differences int, blind time.Duration) {
+	if len(p.g.members.list()) > smallPool {
+		return differencesInBigPool, blindExchangeInBigPool
+	}
+	return 1, blindExchangeEvery
+}
+
+// noteMute notes a station that had to be dialled although others answer packets. It may have lost its list of members, and with it
+// the address to answer to. It then sends no digest either.
+func (p *probes) noteMute(s alerts.StationID) {
+	_, blind := p.exchangeRule()
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if time.Since(p.answeredAt) < blind && time.Since(p.muteAt) >= blind {
+		p.mute, p.muteAt = s, time.Now()
+	}
+}
+
 // listsDue reports whether lists have to be exchanged now, and with whom; empty: with anybody.
 func (p *probes) listsDue() (with alerts.StationID, due bool) {
-	differences, blind := 1, blindExchangeEvery
-	if len(p.g.members.list()) > smallPool {
-		differences, blind = differencesInBigPool, blindExchangeInBigPool
-	}
+	differences, blind := p.exchangeRule()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch {
+	case p.mute != "":
+		with, p.mute = p.mute, ""
+		return with, true
 	case p.differences >= differences:
 		p.differences = 0
 		return p.differing, true

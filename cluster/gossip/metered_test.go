@@ -46,3 +46,19 @@ func TestListsAreExchangedOnlyWhenNewsWasMissed(t *testing.T) {
 		})
 	}
 }
+
+// The county's first station has no seed. Restarted without its file of peers, before anybody has missed it, it knows no address
+// to answer packets to. Others still reach it by dialling, so it never shows as down, and no digest of its list arrives.
+func TestAStationThatHasLostItsPeersIsToldOfThem(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		m := newMesh(t)
+		defer time.Sleep(3 * time.Minute)
+		defer m.stopAll()
+		mixed := reached(gossip.ReachDirect, true) // keeps no file of peers
+		m.five(mixed)
+		time.Sleep(5 * time.Minute)
+		m.stop(names[0])
+		m.start(names[0], mixed)
+		m.see(5, 40*time.Second)
+	})
+}

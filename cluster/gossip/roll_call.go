@@ -48,6 +48,9 @@ func (g *Gossip) sendRollCall(m rollcall.Message) {
 	g.wg.Go(func() {
 		if g.list.SendReliable(to, b) == nil && g.answers(m.Peer) {
 			g.members.receive(rollcall.Message{Kind: rollcall.Dialled, Peer: m.Peer})
+			if m.Kind == rollcall.Dialled {
+				g.probes.noteMute(m.Peer)
+			}
 		}
 	})
 }
