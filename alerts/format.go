@@ -74,6 +74,8 @@ const (
 	FormatGrids = 15
 	// FormatWarnings introduced warnings to chosen villages.
 	FormatWarnings = 15
+	// FormatFacts introduced Template.Raises, and the corrections that a post or centre signs upon an answer.
+	FormatFacts = 16
 
 	// FormatCurrent is the version that this program announces. Versions up to 15 are released, and nothing is added to them.
 	// What is new gets a constant of its own above, with this value. It never waits for FormatCurrent, which moves on.
