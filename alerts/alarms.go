@@ -123,7 +123,7 @@ func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
 	if hasAnyRole(who.Roles, dispatchRoles) {
 		return true
 	}
-	if w.Continues && i.Expects(who.Person) && !r.correctedAway(i, who.Person, who.Roles) { // somebody who was told that the alarm ended must hear that it goes on
+	if w.Continues && (i.Expects(who.Person) || i.Answers[who.Person].SentHome()) && !r.correctedAway(i, who.Person, who.Roles) { // somebody who was told that the alarm ended must hear that it goes on
 		return true
 	}
 	if !r.CategoryOf(i).calls(who.Roles, w.Wide) || i.heldBack(w, who.Roles) {

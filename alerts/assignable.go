@@ -73,13 +73,15 @@ func (r *Rules) RolesCalledInstead(i *Incident, wide bool, roles []Role) []strin
 }
 
 // OnlyOwnAssignmentsSince reports whether every decision on the field since saw is an assignment made by the same
-// person. A dispatcher who sends several people at once names in each event the decision seen before the first one.
+// person, or follows an answer. A dispatcher who sends several people at once names in each event the decision seen before the
+// first one, and no answer overrules a dispatcher.
 func (i *Incident) OnlyOwnAssignmentsSince(field Field, saw Hash, by PersonID) bool {
 	for _, l := range slices.Backward(i.Log) {
 		switch {
 		case !l.Verdict.Accepted() || FieldOf(l.Event.Kind) != field:
 		case l.Event.ID == saw:
 			return true
+		case l.Event.Kind == KindCorrected && l.Event.Actor == "":
 		case l.Event.Kind != KindAssigned || l.Event.Actor != by:
 			return false
 		}

@@ -26,6 +26,7 @@ func (r *Rules) Check() error {
 		p.category(id, c)
 		p.village(r, id, c)
 		p.routes(r, id, c)
+		p.raises(r, id, c)
 		p.nearby(id, c.Nearby)
 		p.reviewedBy(id, c)
 	}

@@ -125,7 +125,9 @@ func (i *Incident) times() times {
 		}
 		t.note(l)
 		if i.reopens(l) || l.Event.Kind == KindCorrected && len(i.Waves) > 0 && i.Waves[0].Event == l.Event.ID { // or it has become an alarm
-			t = times{opened: l.At, answered: l.At}
+			if t = (times{opened: l.At}); l.Event.Actor != "" {
+				t.answered = l.At
+			}
 		}
 	}
 	return t

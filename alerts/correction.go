@@ -1,9 +1,6 @@
 package alerts
 
-import (
-	"slices"
-	"strings"
-)
+import "slices"
 
 // People press the wrong button, and a kiosk's report lies at the kiosk. The desk corrects category and place, and the incident
 // goes on as if it had been reported so: Incident.Raised is the corrected report. Only how closely it is held also follows from
@@ -21,6 +18,10 @@ type Corrected struct {
 	Wanted int     `cbor:"6,keyasint,omitempty" json:"wanted,omitempty" readOnly:"true"`
 	Card   *Card   `cbor:"7,keyasint,omitempty" json:"card,omitempty" readOnly:"true"`
 	Sealed bool    `cbor:"8,keyasint,omitempty" json:"sealed,omitempty" readOnly:"true"` // the category was sealed where the event was made
+
+	// A post or centre signs these by itself, from FormatFacts on; see conclusion.go. Such a correction may also raise the grade alone.
+	Upon *Hash `cbor:"9,keyasint,omitempty" json:"upon,omitempty" readOnly:"true" doc:"the answer that a station has followed"`
+	Hurt bool  `cbor:"10,keyasint,omitempty" json:"hurt,omitempty" readOnly:"true" doc:"somebody is hurt"`
 }
 
 // Correction is an accepted change of category.
@@ -35,10 +36,12 @@ type Correction struct {
 func (*Corrected) Kind() Kind { return KindCorrected }
 
 func (b *Corrected) check(p *problems) {
-	p.bad(b.Category == "" && b.Place == nil, "give category, place or both")
+	p.bad(b.Category == "" && b.Place == nil && !b.raisesGrade(), "give category, place or both")
 	p.bad(b.Place != nil && b.Place.Point == nil, "place has no point")
 	p.place("place", b.Place)
 	p.text("reason", b.Reason, maxLine)
+	p.bad(b.Hurt && b.Upon == nil, "hurt is given without upon")
+	p.bad(b.Upon != nil && b.Grade != 0 && !b.Grade.Valid(), "grade %d is not 1 to 4", b.Grade)
 	if b.Category == "" {
 		return
 	}
@@ -70,12 +73,18 @@ func (r *Rules) CompleteCorrected(b *Corrected, i *Incident) {
 	}
 }
 
+// raisesGrade reports whether an answer raises the grade within the category.
+func (b *Corrected) raisesGrade() bool { return b.Upon != nil && b.Category == "" && b.Grade != 0 }
+
 // endsAlarm reports whether the new category has no alarm.
 func (b *Corrected) endsAlarm() bool { return b.Category != "" && b.Ring == 0 }
 
 // apply needs no wave for a new place: the rings lie around the incident's place, wherever that is.
 func (b *Corrected) apply(i *Incident, l Line, ref Ref) {
-	if i.Original == nil {
+	if b.raisesGrade() {
+		i.Grade = b.Grade
+	}
+	if i.Original == nil && (b.Category != "" || b.Place != nil) {
 		i.Original = new(i.Raised)
 	}
 	if b.Place != nil {
@@ -112,7 +121,7 @@ func (i *Incident) callAnew(w Wave, ref Ref) {
 		i.releaseComing()
 	}
 	i.Ended, i.Acked = nil, nil
-	if i.Raised.Unconfirmed && i.Confirmed == nil { // a dispatcher who calls a ring has confirmed the report
+	if i.Raised.Unconfirmed && i.Confirmed == nil && ref.By != "" { // a dispatcher who calls a ring has confirmed the report
 		i.Confirmed = &ref
 	}
 }
@@ -133,7 +142,7 @@ func (i *Incident) isCorrection(event Hash) bool {
 // lastCorrection returns the last correction of category or place in a part of the history; zero: there is none.
 func lastCorrection(log []Line) Line {
 	for _, l := range slices.Backward(log) {
-		if l.Event.Kind == KindCorrected && l.Verdict.Accepted() {
+		if b, ok := l.Event.Body.(*Corrected); ok && l.Verdict.Accepted() && (b.Category != "" || b.Place != nil) {
 			return l
 		}
 	}
@@ -207,20 +216,11 @@ func (r *Rules) AnswersAsNote(i *Incident, answers map[string]string) *Note {
 		if !fit(v.Categories[category]) {
 			continue
 		}
-		var lines []string
-		for _, q := range v.Categories[category].Asks {
-			answer := answers[q.ID]
-			if slices.Contains(q.Post, answer) && r.openToVillage(i) {
-				return nil
-			}
-			if k := slices.IndexFunc(q.Choices, func(c Coded) bool { return c.ID == answer }); k >= 0 {
-				answer = q.Choices[k].Name.Zh
-			}
-			if answer != "" {
-				lines = append(lines, q.Name.Zh+"："+answer)
-			}
+		c := v.Categories[category]
+		if slices.ContainsFunc(c.Asks, func(q Question) bool { return slices.Contains(q.Post, answers[q.ID]) }) && r.openToVillage(i) {
+			return nil
 		}
-		return &Note{Words: strings.Join(lines, "；")}
+		return &Note{Words: c.AnswersInWords(answers)}
 	}
 	return nil
 }

@@ -66,7 +66,7 @@ func (b *Escalated) apply(i *Incident, l Line, ref Ref) {
 	}
 }
 
-// Acknowledged says that a dispatcher takes care of the shortage. Automatic calls and escalation stop.
+// Acknowledged says that a dispatcher takes care of the shortage. Automatic calls and escalation stop, until there is news: see ackStands.
 type Acknowledged struct {
 	Words string `cbor:"1,keyasint,omitempty" json:"words,omitempty" held:"village"`
 }
@@ -207,9 +207,9 @@ func (l Level) above() Level {
 }
 
 // judgeEscalation accepts each escalation once, and only while the alarm is short of responders. A second
-// Acknowledged is refused and names the first.
+// Acknowledged is refused while the first stands, and names it.
 func (r *Rules) judgeEscalation(i *Incident, e Event, partial bool) Verdict {
-	if e.Kind == KindAcknowledged && i.Acked != nil {
+	if e.Kind == KindAcknowledged && i.Acked != nil && ackStands(i) {
 		return Verdict{Code: Stands, Lost: i.Acked}
 	}
 	b, ok := e.Body.(*Escalated)
@@ -221,7 +221,7 @@ func (r *Rules) judgeEscalation(i *Incident, e Event, partial bool) Verdict {
 			return Verdict{Code: Stands, Lost: &x.Ref}
 		}
 	}
-	if !r.Escalates(i) || b.Number != len(i.Escalations)+1 {
+	if !r.Escalates(withoutLapsed(i)) || b.Number != len(i.Escalations)+1 {
 		return Verdict{Code: NotOpen}
 	}
 	return Verdict{Code: Accepted}
@@ -242,12 +242,25 @@ func (i *Incident) withinCallLimits(b *WaveCalled, by StationKind) bool {
 }
 
 // KeepsBusy reports whether the open incident keeps the person from others: assigned, or coming to its alarm. Drills
-// do not, and volunteers who only answered are free when the alarm ends.
+// do not, and the end of the alarm frees everybody who was not sent after it.
 func (i *Incident) KeepsBusy(who PersonID) bool {
 	if i.Status.Closed() || i.Migrated != nil || i.Raised.Drill {
 		return false
 	}
-	return i.Answers[who].Coming() && i.Ended == nil || slices.ContainsFunc(i.Assigned, func(a Assignment) bool { return a.Person == who }) && i.keepsAssigned(who)
+	return i.Answers[who].Coming() && i.Ended == nil || bindingAssignment(i, who) != nil
+}
+
+// bindingAssignment returns the person's assignment if he still has to follow it, or nil.
+func bindingAssignment(i *Incident, who PersonID) *Assignment {
+	a := i.lastAssignment(who)
+	if a == nil || !i.keepsAssigned(who) {
+		return nil
+	}
+	end, again := lastRecall(i), i.Answers[who]
+	if endedAfter(i, end, a.Event) && !(i.Ended == nil && again.Coming() && !endedAfter(i, end, again.Event)) {
+		return nil
+	}
+	return a
 }
 
 // BusyOnAlarms returns the people kept busy by incidents with an alarm.

@@ -24,39 +24,50 @@ func (r *Rules) WithAttachments(i *Incident, have func(Hash) *Attachment) *Incid
 
 // WithAttachmentsFrom is WithAttachments for a source that can spare some of the work.
 func (r *Rules) WithAttachmentsFrom(i *Incident, source AttachmentSource) *Incident {
-	d, c := r.descriptionAndCaller(i, source.Find)
+	d, c, described := r.descriptionAndCaller(i, source.Find)
 	var lost []PersonID
 	if !source.NoneLost {
 		lost = r.reportersToAskAgain(i, source.Find)
 	}
 	n := i.withTextsFrom(source)
 	rung := slices.ContainsFunc(i.MergedIncidents, (*Incident).MayRing)
-	if d == nil && c == nil && lost == nil && !rung {
+	if described == nil && d == nil && c == nil && lost == nil && !rung {
 		return n
 	}
 	if n == i {
 		n = new(*i)
 	}
-	n.Description, n.Caller, n.WordsLost = d, c, lost
+	n.Description, n.Caller, n.WordsLost, n.described = d, c, lost, described
 	if rung {
 		n.MergedIncidents = slices.Clone(n.MergedIncidents)
 		for k, m := range n.MergedIncidents {
 			own := *m
-			_, own.Caller = r.descriptionAndCaller(m, source.Find)
+			_, own.Caller, _ = r.descriptionAndCaller(m, source.Find)
 			n.MergedIncidents[k] = &own
 		}
 	}
 	return n
 }
 
-func (r *Rules) descriptionAndCaller(i *Incident, have func(Hash) *Attachment) (d *Description, c *Caller) {
+// describedAnswer is an answer to a public question, and the event that gave it.
+type describedAnswer struct {
+	answer string
+	event  Hash
+}
+
+func (r *Rules) descriptionAndCaller(i *Incident, have func(Hash) *Attachment) (d *Description, c *Caller, described map[string]describedAnswer) {
 	for _, from := range append(slices.Clip(i.MergedIncidents), i) {
 		for _, l := range r.Attachments(from) {
 			a := have(l.Event.Body.(*Attached).SHA256)
 			switch {
 			case l.Event.Kind == KindDescribed && a != nil && a.Described != nil:
 				if d == nil {
-					d = &Description{Answers: map[string]string{}}
+					d, described = &Description{Answers: map[string]string{}}, map[string]describedAnswer{}
+				}
+				for q, answer := range a.Described.Answers {
+					if before, had := described[q]; !had || before.answer != answer { // a form sends its other answers again
+						described[q] = describedAnswer{answer, decisionOf(l.Event.ID, &l)}
+					}
 				}
 				d.apply(a.Described, l.At)
 			case l.Event.Kind == KindCallerGiven && from == i:
@@ -67,7 +78,7 @@ func (r *Rules) descriptionAndCaller(i *Incident, have func(Hash) *Attachment) (
 	if d != nil && len(d.Answers) == 0 && d.Photo == nil {
 		d = nil
 	}
-	return d, c
+	return d, c, described
 }
 
 // WithTexts is FillTexts for an incident, most of which have no texts. Texts that have does not find are taken from a

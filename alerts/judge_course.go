@@ -55,6 +55,9 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 	case *StreetFound, *VillageFound:
 		return i.judgeFound(e, by)
 	case *Corrected:
+		if (e.Actor == "") != (b.Upon != nil) || b.Upon != nil && !mayConclude(r, i, b, partial) {
+			return Verdict{Code: Forbidden}
+		}
 		return r.judgeCorrected(i, b, partial)
 	case *Led:
 		return r.judgeLed(i, b, by)

@@ -126,7 +126,7 @@ type ShownReferral struct {
 	At         Stamp      `json:"at" doc:"when it was referred"`
 	Past       bool       `json:"past,omitempty" doc:"before the incident was opened again"`
 	Unstaffed  bool       `json:"unstaffed,omitempty" doc:"returned automatically, because nobody of the department can deal with it"`
-	Withdrawn  bool       `json:"withdrawn,omitempty" doc:"returned automatically, because the category for which the rules referred it was corrected"`
+	Withdrawn  bool       `json:"withdrawn,omitempty" doc:"returned automatically, because the category or answer for which the rules referred it was corrected"`
 	Mine       bool       `json:"mine,omitempty" doc:"the viewer is of this department"`
 	Reason     string     `json:"reason,omitempty" doc:"why it was referred; for the desk, departments and whoever referred it"`
 	Words      string     `json:"words,omitempty" doc:"what it replied; for the same people"`

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// A person comes to one alarm at a time, and no more people than wanted should come. When a rule releases somebody,
-// the station that notices makes a "released" event in their name, as if they had done it themselves. So stations of
+// A person comes to one alarm at a time, and the desk may send home those who are not needed. In both cases
+// the station makes a "released" event in their name, as if they had done it themselves. So stations of
 // every version stop counting them. The reason says that it was a rule.
 
 const (
@@ -16,7 +16,7 @@ const (
 	ReasonElsewhere = "elsewhere"
 	// ReasonEnough releases somebody because enough others are coming.
 	ReasonEnough = "enough"
-	// ReasonOver releases somebody who was on the way when the alarm ended and restarted.
+	// ReasonOver releases somebody who was on the way when the alarm ended; no event has it.
 	ReasonOver = "over"
 
 	enoughPrefix = "enough:" // prefix of Event.Client, followed by the answer that is withdrawn
@@ -60,7 +60,7 @@ func (i *Incident) ReleasedAsSurplus(who PersonID) (Answer, bool) {
 func (i *Incident) CalledByName(who PersonID) int {
 	a, answered := i.Answers[who]
 	for _, w := range slices.Backward(i.Waves) {
-		calls := !w.Past && !i.Held[w.Event] && slices.Contains(w.To, who)
+		calls := !w.Past && !i.Held[w.Event] && slices.Contains(w.To, who) && !w.At.Before(i.askedAnew[who])
 		if calls && (!answered || a.releasedByRule() && i.calledSince(&w, who)) {
 			return w.Number
 		}
@@ -158,8 +158,8 @@ func (i *Incident) stepAt(who PersonID) time.Time {
 	return a.At // answered in a merged incident
 }
 
-// Surplus returns the releases of responders whom the alarm does not need, for example after both sides of a split
-// network called people. Those who would arrive last are released first, and never more than the surplus. The leader and
+// Surplus returns the releases that the desk is offered, of responders whom the alarm does not need. No station makes them by
+// itself: it cannot know what is still to be learnt. Those who would arrive last are released first, and never more than the surplus. The leader and
 // people on scene, assigned by a dispatcher, or needed for the run card stay. Nobody is released after a call for support, or
 // when a dispatcher called more people or acknowledged the alarm: then the dispatcher decides. A search has
 // no surplus: its number wanted says when to stop calling, and everybody who comes can take a sector.
@@ -171,7 +171,7 @@ func (r *Rules) Surplus(i *Incident, from func() []Candidate) (out []Release) {
 	if over <= 0 || i.Raised.Wanted == 0 || !i.AlarmOpen() || i.Migrated != nil || i.Acked != nil || len(i.Support) > 0 || slices.ContainsFunc(i.Waves, byHand) {
 		return nil
 	}
-	if r.searches(i) {
+	if r.searches(i) || len(i.conclusions) > 0 {
 		return nil
 	}
 	leader := r.LeaderOf(i)

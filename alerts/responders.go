@@ -198,6 +198,9 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 	s.Team.name(of, r.MoveOf(KindLed).By)
 	if s.ShownFull != nil {
 		s.Unfilled = r.shownUnfilled(i, of)
+		for _, one := range r.Surplus(i, func() []Candidate { return whoComes(i, of) }) {
+			s.Surplus = append(s.Surplus, one.Person)
+		}
 		for k := range s.CheckIns {
 			s.CheckIns[k].Name = of(s.CheckIns[k].Person).Name
 		}

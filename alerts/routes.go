@@ -24,8 +24,8 @@ type Route struct {
 // usualInstructions stand where a route has none.
 const usualInstructions = "按规则归口办理，请接单并答复结果"
 
-// dueReferral returns the referral that the rules make by themselves, or nil. They make one for each category that the incident
-// is given, and only while nobody deals with it: what a department hands back is for people to place.
+// dueReferral returns the referral that the rules make by themselves, or nil. They make one anew after its category or
+// an answer has changed, and only while nobody deals with it: what a department hands back is for people to place.
 func (r *Rules) dueReferral(i *Incident) *Referred {
 	due := r.routeOf(i)
 	if due == nil || !i.unplaced() || !r.tellsDepartment(i) {
@@ -53,7 +53,7 @@ func (i *Incident) unplaced() bool {
 	}
 	for k := range slices.Backward(i.Log) {
 		switch l := &i.Log[k]; {
-		case i.isCorrection(l.Event.ID):
+		case revises(l):
 			return true
 		case l.Event.Kind == KindReferred && l.Event.Actor == "": // a refused one is not made again
 			return false
@@ -64,8 +64,14 @@ func (i *Incident) unplaced() bool {
 	return i.Status != StatusReturned
 }
 
-// correctionAfter returns the first correction of the category that followed a referral, or nil. For the referral of a merged
-// incident, a correction of the remaining one counts from the merge on.
+// revises reports whether a line changes what the rules refer by: the category, or the answers.
+func revises(l *Line) bool {
+	b, corrects := l.Event.Body.(*Corrected)
+	return l.Verdict.Accepted() && (corrects && b.Category != "" || l.Event.Kind == KindAsked)
+}
+
+// correctionAfter returns the first correction of the category or the answers that followed a referral, or nil. For the referral of
+// a merged incident, a correction of the remaining one counts from the merge on.
 func (i *Incident) correctionAfter(o *Referral) *Ref {
 	in := i
 	for _, m := range i.MergedIncidents {
@@ -73,20 +79,20 @@ func (i *Incident) correctionAfter(o *Referral) *Ref {
 			in = m
 		}
 	}
-	for _, c := range in.Corrections {
-		if in.after(c.Ref.Event, o.Ref.Event) {
-			return &c.Ref
+	for k := range in.Log {
+		if l := &in.Log[k]; revises(l) && in.after(l.Event.ID, o.Ref.Event) {
+			return new(refOf(*l))
 		}
 	}
-	for _, c := range i.Corrections {
-		if in != i && i.afterMerge(c.Ref, in) {
-			return &c.Ref
+	for k := range i.Log {
+		if l := &i.Log[k]; in != i && revises(l) && i.afterMerge(refOf(*l), in) {
+			return new(refOf(*l))
 		}
 	}
 	return nil
 }
 
-// misrouted reports whether the rules made a referral for a category that has been corrected, and would not make it now.
+// misrouted reports whether the rules made a referral for a category or an answer that has been corrected, and would not make it now.
 func (r *Rules) misrouted(i *Incident, o *Referral) bool {
 	if o.Ref.By != "" || i.correctionAfter(o) == nil {
 		return false

@@ -29,12 +29,30 @@ func (n Need) ofPolice() bool {
 	return len(n.Skills) == 0 && !slices.ContainsFunc(n.Roles, func(r Role) bool { return !slices.Contains(policeRoles, r) })
 }
 
-// runCardOf returns the rows of i's run card, with those of the reports that were merged into it: an abduction that is added to
-// a search still needs its police. Of rows for the same people, the largest counts.
+// What every red or orange alarm needs, whatever its category lists.
+const (
+	firstAid    = "first_aid"
+	illCategory = "emergency" // somebody is ill or hurt without anybody being asked
+)
+
+// needsAt returns the category's rows for a grade. A grade without rows has those of the next lower one.
+func (c Category) needsAt(grade Grade) []Need {
+	for ; grade <= Grade4; grade++ {
+		if rows, has := c.Needs[grade]; has {
+			return rows
+		}
+	}
+	return nil
+}
+
+// runCardOf is the one place that says whom i needs: the rows of its category, with those of the reports that were merged into it,
+// since an abduction that is added to a search still needs its police. Of rows for the same people, the largest counts. A red or
+// orange alarm always needs police, and first aid where somebody is hurt or ill, unless it is for the police alone.
 func (r *Rules) runCardOf(i *Incident) []Need {
-	rows := r.Categories[i.Raised.Category].Needs[i.Grade]
+	rows, ill := r.Categories[i.Raised.Category].needsAt(i.Grade), i.Raised.Category == illCategory
 	for _, m := range i.MergedIncidents {
-		for _, n := range r.Categories[m.Raised.Category].Needs[max(i.Grade, m.Grade)] {
+		ill = ill || m.Raised.Category == illCategory
+		for _, n := range r.Categories[m.Raised.Category].needsAt(max(i.Grade, m.Grade)) {
 			rows = slices.Clone(rows)
 			if k := slices.IndexFunc(rows, n.samePeople); k >= 0 {
 				rows[k].Count = max(rows[k].Count, n.Count)
@@ -42,6 +60,19 @@ func (r *Rules) runCardOf(i *Incident) []Need {
 				rows = append(rows, n)
 			}
 		}
+	}
+	if len(i.Waves) == 0 || i.Grade > Grade2 || r.IsTest(i) {
+		return rows
+	}
+	if !slices.ContainsFunc(rows, Need.ofPolice) {
+		rows = append(slices.Clip(rows), Need{Roles: []Role{Officer, AuxiliaryPolice}, Count: 1})
+	}
+	aids := func(n Need) bool { return slices.Contains(n.Skills, firstAid) }
+	if _, known := r.Skills[firstAid]; !known || slices.ContainsFunc(rows, aids) || !r.CategoryOf(i).calls(publicRoles, i.wide()) {
+		return rows
+	}
+	if _, injured := hurt(i); injured || ill {
+		rows = append(slices.Clip(rows), Need{Skills: []string{firstAid}, Count: 1})
 	}
 	return rows
 }
@@ -55,14 +86,17 @@ func (r *Rules) shownUnfilled(i *Incident, of func(PersonID) ResponderInfo) []Ne
 	if !i.AlarmOpen() || len(r.runCardOf(i)) == 0 {
 		return nil
 	}
-	var coming []Candidate
+	return r.unfilledNeeds(i, whoComes(i, of))
+}
+
+func whoComes(i *Incident, of func(PersonID) ResponderInfo) (coming []Candidate) {
 	for who, a := range i.Answers {
 		if a.Coming() {
 			p := of(who)
-			coming = append(coming, Candidate{Listener: Listener{Subject: Subject{Person: who, Roles: p.Roles}, Skills: p.Skills}})
+			coming = append(coming, Candidate{Listener: Listener{Subject: Subject{Person: who, Roles: p.Roles}, At: p.At, Skills: p.Skills}, Seen: p.Seen})
 		}
 	}
-	return r.unfilledNeeds(i, coming)
+	return coming
 }
 
 // unfilledNeeds returns the requirements for which too few people are coming, with the number missing.

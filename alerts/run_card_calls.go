@@ -121,11 +121,16 @@ func (i *Incident) askedBy(who PersonID) Hash {
 }
 
 // mayName returns how many people a station of this kind may call by name in its next wave. A village box may be stolen, so it
-// calls one at a time, for grade 1 only; before FormatRunCard every station did. For a post, a corrected category counts anew.
+// calls one at a time, for grade 1 only; before FormatRunCard every station did. For a post, a corrected category counts anew, and
+// so does a place that an answer has moved.
 func (i *Incident) mayName(by StationKind) int {
-	left := maxNamed
+	left, moved := maxNamed, Line{}
+	if i.Original != nil {
+		moved = lastCorrection(i.Log)
+	}
 	for _, w := range i.Waves {
-		if w.By == "" && !(w.Past && by.Trusted()) {
+		past := w.Past || len(w.To) > 0 && moved.Event.Kind != "" && moved.Event.Actor == "" && i.after(moved.Event.ID, w.Event)
+		if w.By == "" && !(past && by.Trusted()) {
 			left -= len(w.To)
 		}
 	}

@@ -47,6 +47,10 @@ type Shown struct {
 
 	Held *Hold `json:"held,omitempty" doc:"what was open in the backup from which the county was restored, and calls nobody until a dispatcher adds confirmed"`
 
+	MovedFrom   *Place `json:"moved_from,omitempty" doc:"of an open alarm whose place follows the answer to where: the place of the report. An empty answer moves it back"`
+	PlaceUnsure bool   `json:"place_unsure,omitempty" doc:"the answer to where does not agree with place, or names none that is known; the desk has not decided yet"`
+	Danger      bool   `json:"danger,omitempty" doc:"it is still dangerous there: whoever is not of the police keeps his distance"`
+
 	VillageOnly bool `json:"village_only,omitempty" doc:"of an open incident: place is only its village, since this station does not have the exact one"`
 
 	SettledCalls []Hash `json:"settled_calls,omitempty" doc:"calls for support for which a device stops sounding"`
@@ -96,6 +100,8 @@ type ShownFull struct {
 	Continuing    bool                `json:"end_refused,omitempty" doc:"an end of the alarm was refused: the search continues"`
 	Short         *ShownShort         `json:"short,omitempty" doc:"too few are coming, or too few police"`
 	Unfilled      []Need              `json:"unfilled,omitempty" doc:"the rows of the open alarm's run card for which too few are coming, with the number missing"`
+	Surplus       []PersonID          `json:"surplus,omitempty" doc:"more are coming than wanted, and these are not needed: POST /v1/incidents/{id}/surplus sends them home"`
+	Conclusions   []Conclusion        `json:"conclusions,omitempty" doc:"what answers call for, and neither a station nor the desk has done yet"`
 	Unattended    string              `json:"unattended,omitempty" enum:"left,unstaffed" doc:"nobody works on it: whoever had it has left, or its department has nobody"`
 	Acked         *ShownRef           `json:"acknowledged,omitempty" doc:"a dispatcher takes care of the shortage"`
 	ReopenAsked   *ShownReopenRequest `json:"reopen_asked,omitempty" doc:"a review group's request that waits for the desk; hidden from handlers"`

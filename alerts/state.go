@@ -308,7 +308,7 @@ func (s *State) assignedElsewhere(who PersonID, in IncidentID) *Ref {
 				continue // archived, or migrated to another cell
 			}
 			a, answered := root.Answers[who]
-			if root.ID == in || root.Status.Closed() || root.Migrated != nil || answered && !a.Coming() {
+			if root.ID == in || root.Status.Closed() || root.Migrated != nil || answered && !a.Coming() || bindingAssignment(s.combined(root), who) == nil {
 				continue
 			}
 		}
@@ -321,15 +321,11 @@ func (s *State) assignedElsewhere(who PersonID, in IncidentID) *Ref {
 
 // ActiveAssignment returns the assignment that keeps a person at an open alarm, or nil. Drills keep nobody.
 func (i *Incident) ActiveAssignment(who PersonID) *Ref {
-	if len(i.Waves) == 0 || i.Raised.Drill || !i.keepsAssigned(who) {
+	a := bindingAssignment(i, who)
+	if len(i.Waves) == 0 || i.Raised.Drill || a == nil {
 		return nil
 	}
-	for _, a := range slices.Backward(i.Assigned) {
-		if a.Person == who {
-			return &Ref{Event: a.Event, By: a.By, At: a.At, Kind: KindAssigned}
-		}
-	}
-	return nil
+	return &Ref{Event: a.Event, By: a.By, At: a.At, Kind: KindAssigned}
 }
 
 // Hash returns a hash of the whole state. It is equal at every station after the same entry.

@@ -20,6 +20,7 @@ type Template struct {
 	Clocks   Clocks         `yaml:"clocks"`   // time limits that replace the grade's
 
 	Refers []Route `yaml:"refers" json:"-"` // what goes to a department by itself; the first row that fits counts
+	Raises []Raise `yaml:"raises" json:"-"` // what answers make of an incident; nil: see usualRaises
 }
 
 // Coded is an id with its text in both languages.
@@ -55,6 +56,21 @@ type Question struct {
 	Chooses Role `yaml:"chooses" json:"chooses,omitempty" doc:"the answer is the id of somebody of GET /v1/mediators, who is asked first"`
 	// Post lists the choices after which the incident is for the post, and not for the village.
 	Post []string `yaml:"post" json:"post,omitempty" doc:"choices after which the village is not told: a police post deals with it"`
+}
+
+// AnswersInWords returns answers with their questions, as a Chinese note. It leaves out who was chosen to mediate.
+func (t Template) AnswersInWords(answers map[string]string) string {
+	var lines []string
+	for _, q := range t.Asks {
+		answer := answers[q.ID]
+		if k := slices.IndexFunc(q.Choices, func(c Coded) bool { return c.ID == answer }); k >= 0 {
+			answer = q.Choices[k].Name.Zh
+		}
+		if answer != "" && q.Chooses == "" {
+			lines = append(lines, q.Name.Zh+"："+answer)
+		}
+	}
+	return strings.Join(lines, "；")
 }
 
 // StepRow is one step of a template.

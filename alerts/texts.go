@@ -72,7 +72,7 @@ func parseTextRef(s string) (r TextRef, ok bool) {
 }
 
 // codes are reasons that stand in a field for free text, and that rules read.
-var codes = []string{ReasonFound, ReasonMistake, ReasonElsewhere, ReasonEnough, ReasonOver}
+var codes = append([]string{ReasonFound, ReasonMistake, ReasonElsewhere, ReasonEnough, ReasonOver}, tooFar...)
 
 // holdersOf says who keeps a text of an incident's; empty: it is none of a person's own and stays in the event.
 func (r *Rules) holdersOf(category string, kind Kind, field string, held Holders, s string) Holders {

@@ -17,6 +17,7 @@ version: 2
 #   defibrillators for emergency and traffic, ponds for missing.
 # needs: the run card, by grade: n people of these roles or with these skills. For grades 1 and 2, as many as it lacks
 #   are called by name at once, within the third ring; police also from the responsible post. The desk shows what lacks.
+#   Alarms of these grades always need one of the police, and first aid where somebody is hurt or ill. A grade without rows has those of the next lower one.
 # card: the clue card, which is all that the public side sees. card_en: the same for screens in English.
 # &name defines a list, *name uses it again.
 #
@@ -33,9 +34,12 @@ version: 2
 # asks: guided questions. post: choices after which the village is not told; until such a question is answered, it is not
 #   told either. With public, responders see the answer while the alarm is open (whom to look for, what is
 #   dangerous there). The record does not hold it, and every station deletes it when the alarm ends.
-#   where, if public, is what a receipt asks when the alarm has no better place than its station.
+#   where, if public, is what a receipt asks when the alarm has no better place than its station; a known name moves the alarm there.
+#   hurt with the answer yes, or a choice hurt, says that somebody is hurt. danger with yes tells villagers to keep their distance.
 #   chooses: mediator: the answer is one of the mediators of the village by name; he is asked first, alone, for the time of the
 #   first row of village, and the others so much later. Whoever reports need not choose.
+# raises: what an answer makes of the incident: a higher grade, or another category that has an alarm. A row with neither sounds once
+#   at the desk. No answer lowers a grade or overrules a dispatcher. Without the key, the answers of the shipped rows sound at the desk.
 # codes: outcomes with which it may be resolved; needs: steps that must be done first, or have one of the results after
 #   the = (find=moved|none).
 # evidence: required to resolve it: words, photo, document, agreement, receipt.
@@ -451,6 +455,8 @@ categories:
       - {id: where, public: true, name: {zh: 在哪里出的事, en: Where is the accident}}
       - {id: hurt, public: true, name: {zh: 有没有人受伤, en: Is anybody hurt}, choices: *yes_no}
       - {id: blocked, public: true, name: {zh: 路堵了没有, en: Is the road blocked}, choices: *yes_no}
+    raises:
+      - {question: hurt, answer: 'yes', grade: 1}
     codes:
       - {id: settled, name: {zh: 双方自行协商, en: Settled between the two}}
       - {id: handed_police, name: {zh: 移交交警, en: Handed to the traffic police}}
@@ -533,6 +539,11 @@ categories:
         post: ['yes', hurt, child, home, again, unknown]
       - {id: first, name: {zh: 先请谁来处理, en: Who should look at it first}, choices: [{id: village, name: {zh: 村里的网格员、调解员, en: 'The village: grid worker, mediator'}}, {id: township, name: {zh: 不经村里，直接到乡镇, en: 'Not the village: the township'}}], post: [township]}
       - {id: mediator, name: {zh: 想请哪位调解员（可不选）, en: Which mediator you would like (optional)}, chooses: mediator}
+    raises:
+      - {question: blows, answer: home, category: domestic_violence}
+      - {question: blows, answer: hurt, category: violence}
+      - {question: blows, answer: 'yes'}
+      - {question: blows, answer: child}
     codes:
       - {id: agreed, name: {zh: 调解成功, en: Agreement reached}} # by word of mouth as well; a written agreement is the mediators' step
       - {id: court, name: {zh: 引导诉讼或仲裁, en: Sent to court or arbitration}}

@@ -9,6 +9,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/county/places"
 	"hivemesh/node/internal/county/publicurl"
 	"hivemesh/node/internal/county/tokens"
 	"hivemesh/node/internal/fleet/cards"
@@ -103,7 +104,8 @@ func (n *Node) newRooms(env Environment) {
 	})
 	n.view = view.New(view.Config{
 		Self: self.Station, Dir: n.cfg.Dir, Records: peer, Rules: n.county.Rules, RulesText: n.county.RulesText,
-		ActorContext: n.people.ActorContext, Now: peer.Now, Monitor: n.monitor,
+		ActorContext: n.people.ActorContext, Now: peer.Now, Monitor: n.monitor, Places: places.Of(n.county),
+		Foresees: func() bool { return !self.Kind.Trusted() && n.county.Understands(alerts.FormatFacts) },
 	})
 	n.county.OnChange(n.view.ConfigChanged)
 	n.county.OnChange(n.followList)

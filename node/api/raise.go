@@ -15,6 +15,7 @@ type RaiseRequest struct {
 	Source   alerts.Source     `json:"source,omitempty" enum:"kiosk,patrol,phone,counter,resident"`
 	Outside  string            `json:"outside_number,omitempty" maxLength:"40" doc:"dispatchers only: case number of another service"`
 	Answers  map[string]string `json:"answers,omitempty" doc:"answers to the category's guided questions, by question; invalid ones are dropped"`
+	Over     bool              `json:"over,omitempty" doc:"it is not happening now: a report that is sealed, by its category or its answers, then sounds at the desk only"`
 	Grade    alerts.Grade      `json:"grade,omitempty" minimum:"1" maximum:"4" doc:"dispatchers only; default: the category's grade"`
 
 	Of     alerts.IncidentID `json:"of,omitempty" maxLength:"64" doc:"the incident during which this one was found: a round, a visit"`

@@ -47,6 +47,7 @@ type CategoryView struct {
 
 	Former []FormerWording `json:"former,omitempty" doc:"oldest first; what an incident stored at some time is named by the first that lasted beyond that time and has it, or else by the rows in force"`
 	Search bool            `json:"search,omitempty" doc:"somebody is looked for: its incidents have a chase and take last_seen"`
+	Raises []alerts.Raise  `json:"raises,omitempty" doc:"what answers make of an incident; a report that comes with them is raised so"`
 	Refers []RouteView     `json:"refers,omitempty" doc:"what goes to a department by itself; the first row that fits counts"`
 }
 

@@ -47,6 +47,8 @@ type dispatchServer struct {
 	incidents    Incidents
 	responders   Responders
 	deliveries   Deliveries
+	submitter    Submitter
+	tracker      eventTracker
 	watchBriefly func() // makes other stations report presence
 	views        *disclose.Views
 	now          func() time.Time
@@ -55,7 +57,7 @@ type dispatchServer struct {
 func newDispatchServer(p *parts) *dispatchServer {
 	return &dispatchServer{
 		members: p.members, homes: p.homes, county: p.county, incidents: p.incidents, responders: p.responders, deliveries: p.deliveries,
-		watchBriefly: p.watchBriefly, views: p.views, now: p.now,
+		submitter: p.submitter, tracker: p.tracker, watchBriefly: p.watchBriefly, views: p.views, now: p.now,
 	}
 }
 
@@ -65,6 +67,9 @@ func (s *dispatchServer) routes(r *router) {
 	candidates := get("/v1/incidents/{id}/candidates", "list-candidates", "List people who could be assigned", "incidents")
 	candidates.Description = candidatesDoc
 	add(r, signedIn, candidates, s.candidates)
+	surplus := post("/v1/incidents/{id}/surplus", "send-surplus-home", "Send home people who are not needed", http.StatusAccepted, "incidents")
+	surplus.Description = surplusDoc
+	add(r, signedIn, surplus, s.sendHome)
 	way := get("/v1/way", "get-way", "Get a route by road and its travel time", "county")
 	way.Description = routeDoc
 	add(r, signedIn, way, s.route)

@@ -53,7 +53,8 @@ type raiseInput struct {
 func (s *raiseServer) raise(ctx context.Context, c *call, in *raiseInput) (_ *submittedOutput, err error) {
 	b := &in.Body
 	blankToEmpty(b)
-	refund, err := s.limitReport(c, b.ID, b.Category)
+	category, _ := alerts.RaisedAs(s.county.Rules(), b.Category, b.Answers)
+	refund, err := s.limitReport(c, b.ID, category)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +84,7 @@ func (s *raiseServer) reportOf(in *raiseInput) intake.Report {
 	r := intake.Report{
 		Category: b.Category, Place: b.Place, Note: b.Note, Source: b.Source, Drill: b.Drill, Silent: b.Silent, FoundDuring: b.Of,
 		Grade: b.Grade, Outside: b.Outside, TestNotifiers: b.Notify,
-		Wished: b.Wished, Called: b.Called, Answers: b.Answers, Caller: b.Caller,
+		Wished: b.Wished, Called: b.Called, Answers: b.Answers, Over: b.Over, Caller: b.Caller,
 	}
 	if b.Into != "" {
 		if into, known := s.incidents.Incident(b.Into); known {

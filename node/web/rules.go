@@ -42,7 +42,7 @@ func (s *configServer) rules(_ context.Context, c *call, in *rulesInput) (*rules
 			ID: id, Name: c.Name, Grade: c.Grade, Wanted: c.Wanted, Rings: emptyIfNil(c.Rings), Needs: c.Needs, Order: c.Order,
 			Sealed: c.Sealed, Alarm: len(c.Rings) > 0, PoliceOnly: c.WakesPoliceOnly(), Wakes: emptyIfNil(c.Wakes),
 			Level: cmp.Or(c.Level, alerts.LevelTownship), Handles: c.Handles, Sends: emptyIfNil(r.AssignableRoles(id)), Asks: c.Asks, Codes: c.Codes, Evidence: c.Evidence, Steps: c.Steps, Books: c.Books, Village: len(c.Village) > 0, Villagers: c.Villagers(), Streets: c.AsksStreet(), Test: c.Test,
-			Search: c.Chase != "", Nearby: r.NearbyFor(id), ReviewedBy: r.Reviewers(id), Refers: routeViews(c.Refers),
+			Search: c.Chase != "", Nearby: r.NearbyFor(id), ReviewedBy: r.Reviewers(id), Refers: routeViews(c.Refers), Raises: c.Raises,
 			Card: cardText(c.Card), CardEn: cardText(c.CardEn), Former: wordings[id],
 		})
 	}

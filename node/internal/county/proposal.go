@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
@@ -96,6 +97,9 @@ var newerKeys = []struct {
 	{alerts.FormatAffairs, "refers and reviewed_by of a category, and the rows about the village's own affairs under moves", "自动转给部门的规则和村里事务的权限", (*alerts.Rules).NeedsFormatAffairs},
 	{alerts.FormatRunCard, "the rows under moves for events of format 15", "新增操作（如填去向、划掉线索）的权限", movesNeed(alerts.FormatRunCard)},
 	{alerts.FormatRights, "sign_in", "登录规定", func(r *alerts.Rules) bool { return r.SignIn != nil }},
+	{alerts.FormatFacts, "raises of a category", "“按回答升级”的规则", func(r *alerts.Rules) bool {
+		return slices.ContainsFunc(slices.Collect(maps.Values(r.Categories)), func(c alerts.Category) bool { return c.Raises != nil })
+	}},
 }
 
 // movesNeed returns a test for rules that have a row for a kind which the format introduced.

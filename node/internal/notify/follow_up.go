@@ -67,10 +67,14 @@ func (n *Notifier) followUpLocked(open []*alarm, now time.Time) {
 	}
 }
 
-// isComing reports whether a ladder's person is on his way.
+// isComing reports whether a ladder's person is on his way, or was when the alarm ended.
 func (n *Notifier) isComing(l *ladder) bool {
 	i, known := n.bell.View.Shown(l.Incident)
-	return known && i.MergeTarget(n.bell.View.Shown).Answers[l.Person].Coming()
+	if !known {
+		return false
+	}
+	a := i.MergeTarget(n.bell.View.Shown).Answers[l.Person]
+	return a.Coming() || a.SentHome()
 }
 
 // wentOn reports whether a person has since set off for another alarm. Recorded phrases cannot tell him which of the two is over.

@@ -3,6 +3,9 @@ package intake
 import (
 	"context"
 	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -10,6 +13,31 @@ import (
 
 // MaxAnswer is how many characters of an answer an event takes.
 const MaxAnswer = 200
+
+// maxNote is how many characters of a report's note an event takes.
+const maxNote = 2000
+
+// byAnswers returns a report as its answers make it, and the grade that they give it. Under another category, the answers join the
+// note; that somebody is hurt stays an answer.
+func (in Intake) byAnswers(r Report) (Report, alerts.Grade) {
+	rules := in.station.Rules()
+	category, grade := alerts.RaisedAs(rules, r.Category, r.Answers)
+	first := rules.Categories[r.Category]
+	if r.Grade == first.Grade && grade != first.Grade { // a form sends the grade that it has proposed
+		r.Grade = 0
+	}
+	if category == r.Category {
+		return r, grade
+	}
+	if note := strings.TrimSpace(r.Note + " " + first.AnswersInWords(rules.ValidAnswers(r.Category, r.Answers))); utf8.RuneCountInString(note) <= maxNote {
+		r.Note = note
+	}
+	injured := slices.Contains(slices.Collect(maps.Values(r.Answers)), "hurt") || r.Answers["hurt"] == "yes"
+	if r.Category, r.Answers, r.Wished = category, nil, nil; injured {
+		r.Answers = rules.ValidAnswers(category, map[string]string{"hurt": "yes"})
+	}
+	return r, grade
+}
 
 // addDetails adds the details of a report to its alert t, and notes those that were lost.
 func (in Intake) addDetails(ctx context.Context, by alerts.Subject, t api.Submitted, clientID string, r Report, dropped *api.Dropped) {

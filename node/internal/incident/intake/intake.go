@@ -44,6 +44,7 @@ type Report struct {
 	Source   alerts.Source // empty: by the reporter's roles
 	Drill    bool
 	Silent   bool // raised under coercion
+	Over     bool // not happening now: if it is sealed, it calls nobody
 
 	FoundDuring alerts.IncidentID
 	// Card replaces the category's clue card. Only the station itself sets it, never a client.
@@ -86,9 +87,16 @@ func (in Intake) Through(s Submitter) Intake {
 // names those. clientID must not be empty, and a repeated one returns the same alert. Raise waits for the disk as long as ctx
 // allows. Errors: *api.Problem, *alerts.Denied, and those of the station's Locate and Raise.
 func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, r Report) (api.Submitted, error) {
+	r, grade := in.byAnswers(r)
 	a, err := in.check(by, r)
 	if err != nil {
 		return api.Submitted{}, err
+	}
+	if r.Grade == 0 {
+		a.raised.Grade = grade
+	}
+	if r.Over && in.station.Rules().Categories[r.Category].Sealed {
+		a.raised.Ring = 0
 	}
 	ring, joins := a.raised.Ring, in.mayJoin(a, r.Into)
 	if joins {

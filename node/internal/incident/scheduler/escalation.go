@@ -10,14 +10,14 @@ import (
 	"hivemesh/node/internal/incident/presence"
 )
 
-// escalate calls more people by name and raises the level of alarms that too few responders accept, and releases those who are
-// not needed.
+// escalate calls more people by name and raises the level of alarms that too few responders accept, and releases those who went
+// to another.
 func (s *Scheduler) escalate() {
 	now, rules, cells, open := time.Now(), s.county.Rules(), s.records.Cells(), s.open()
 	pool := sync.OnceValue(func() *presence.CandidatePool { return s.presence.NewCandidatePool(open) }) // in a disaster hundreds need it
 	candidates := func(i *alerts.Incident) []alerts.Candidate { return pool().Shortlist(rules, i) }
 	awake, gone := s.escalationNaps.awake(open, now, rules, fmt.Sprint(cells))
-	s.release(awake, gone, candidates)
+	s.release(awake, gone)
 	for _, in := range gone {
 		s.timers.stopAll(in, callSeen, callDue, levelSeen, escalationDue)
 	}
@@ -28,9 +28,7 @@ func (s *Scheduler) escalate() {
 		} else {
 			s.timers.stopAll(i.ID, callSeen, callDue, levelSeen, escalationDue)
 		}
-		if !needsPeople(func(from func() []alerts.Candidate) { rules.Surplus(i, from) }) {
-			s.escalationNaps.take(i, now.Add(quiet))
-		}
+		s.escalationNaps.take(i, now.Add(quiet))
 	}
 }
 

@@ -8,36 +8,17 @@ import (
 	"hivemesh/alerts"
 )
 
-const (
-	// conflictAfter is how long this station waits before it releases a person who accepted two alarms from the first
-	// one: the station where he accepted the second does it at once.
-	conflictAfter = 3 * time.Second
-	// surplusAfter is how long more people than wanted must be coming before some are released: an acceptance by
-	// mistake is corrected within seconds.
-	surplusAfter = 10 * time.Second
-)
+// conflictAfter is how long this station waits before it releases a person who accepted two alarms from the first one: the station
+// where he accepted the second does it at once.
+const conflictAfter = 3 * time.Second
 
-// release releases those who went to another alarm, and those who are no longer needed. Only the cell's leader releases surplus
-// people: while a village is cut off, too many come rather than too few.
-func (s *Scheduler) release(awake []*alerts.Incident, gone []alerts.IncidentID, candidates func(*alerts.Incident) []alerts.Candidate) {
+// release releases those who went to another alarm.
+func (s *Scheduler) release(awake []*alerts.Incident, gone []alerts.IncidentID) {
 	defer s.timers.endRound(releaseDue)
 	for _, one := range s.conflicts.update(awake, gone) {
-		s.releaseWhenDue(one, conflictAfter+s.fallbackDelay(one.In))
-	}
-	for _, i := range awake {
-		if i.Coming() <= i.Raised.Wanted || !s.county.Leads(i.Cell) {
-			continue
+		if s.timers.age(releaseDue, subject{one.In.ID, one.Client}, time.Now()) >= conflictAfter+s.fallbackDelay(one.In) {
+			s.door.Release(one)
 		}
-		for _, one := range s.county.Rules().Surplus(i, func() []alerts.Candidate { return candidates(i) }) {
-			s.releaseWhenDue(one, surplusAfter)
-		}
-	}
-}
-
-// releaseWhenDue makes a release that has been due for the time after.
-func (s *Scheduler) releaseWhenDue(one alerts.Release, after time.Duration) {
-	if s.timers.age(releaseDue, subject{one.In.ID, one.Client}, time.Now()) >= after {
-		s.door.Release(one)
 	}
 }
 

@@ -78,9 +78,15 @@ func (s *Scheduler) open() []*alerts.Incident {
 
 // leaderEscalates reports whether an older leader, too, would accept the escalation of an alarm as open shows it.
 func (s *Scheduler) leaderEscalates(i *alerts.Incident) bool {
-	if !s.relief.unrelieved[i.ID] {
-		return i.Short() || s.county.Understands(alerts.FormatRunCard)
+	if s.county.Understands(alerts.FormatFacts) {
+		return true
 	}
-	recorded, ok := s.view.Shown(i.ID)
-	return ok && recorded.Short()
+	recorded, ok := s.view.Latest(i.ID)
+	if !ok {
+		return false
+	}
+	recorded = recorded.WithMerged(i.MergedIncidents)
+	listsPolice := func(n alerts.Need) bool { return slices.Contains(n.Roles, alerts.Officer) }
+	listed := slices.ContainsFunc(s.county.Rules().Categories[i.Raised.Category].Needs[i.Grade], listsPolice)
+	return recorded.Short() || listed && recorded.Acked == nil && s.county.Understands(alerts.FormatRunCard)
 }

@@ -141,6 +141,7 @@ func (s *Scheduler) run() {
 }
 
 func (s *Scheduler) tick() {
+	s.followAnswers()
 	s.relieve()
 	s.watchCheckIns()
 	s.decideWaves()

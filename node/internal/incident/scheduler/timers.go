@@ -19,6 +19,7 @@ const (
 	runCardDue                   // a call for the run card is due
 	levelSeen                    // the latest escalation is known here
 	escalationDue                // the next one is due
+	correctionDue                // a correction upon an answer is due
 	releaseDue                   // a responder is to be released
 	reliefSeen                   // somebody who has left was found at the last check
 	reliefDue                    // and again at this one

@@ -36,12 +36,18 @@ func (v *View) Build(cell alerts.CellID, in alerts.IncidentID, more ...alerts.Ev
 	return i, i != nil
 }
 
-// filled returns an incident with its texts; nil stays nil.
+// filled returns an incident with its texts, and what follows from them; nil stays nil. Of a cell that it does not follow, a
+// station lacks what the desk has decided, and foresees nothing.
 func (v *View) filled(i *alerts.Incident) *alerts.Incident {
 	if i == nil || v.attachments == nil {
 		return i
 	}
-	return v.attachments.Fill(i)
+	rules, whole := v.rules(), v.attachments.Fill(i)
+	i = alerts.WithFacts(rules, whole, v.places)
+	if _, due := alerts.DueCorrection(rules, i); due && v.foresees != nil && v.foresees() && v.follows(i.Cell) {
+		return alerts.AsIfCorrected(rules, whole, v.places)
+	}
+	return i
 }
 
 // Archived returns the event that archived an incident in a record that is followed here.

@@ -46,7 +46,10 @@ type Config struct {
 	RulesText    func() []byte
 	ActorContext func(alerts.Event) alerts.ActorContext
 	Now          func() time.Time // the time that the stations agree on
-	Monitor      *monitor.Monitor
+	Places       alerts.Places
+	// Foresees reports whether this station shows the corrections that are due as if a post had signed them; nil: never.
+	Foresees func() bool
+	Monitor  *monitor.Monitor
 }
 
 // View is one station's incidents.
@@ -58,6 +61,8 @@ type View struct {
 	rulesText    func() []byte
 	actorContext func(alerts.Event) alerts.ActorContext
 	now          func() time.Time
+	places       alerts.Places
+	foresees     func() bool
 	log          *zap.Logger
 	attachments  Attachments // nil: incidents are shown as they are recorded
 
@@ -100,6 +105,7 @@ type incidentKey struct {
 func New(cfg Config) *View {
 	v := &View{
 		self: cfg.Self, dir: cfg.Dir, from: cfg.Records, rules: cfg.Rules, rulesText: cfg.RulesText, actorContext: cfg.ActorContext, now: cfg.Now, log: cfg.Monitor.Log(),
+		places: cfg.Places, foresees: cfg.Foresees,
 		incidents:  newIncidentIndex(),
 		archived:   map[alerts.IncidentID]*alerts.Incident{},
 		vanished:   map[alerts.IncidentID]bool{},

@@ -108,7 +108,7 @@ func RefusesCall(i *alerts.Incident, who alerts.PersonID, key string) bool {
 // SupportOver reports whether nobody in i needs support any more. Its alarm may go on.
 func (b *Bell) SupportOver(i *alerts.Incident) bool { return i.MergeTarget(b.View.Shown).SupportOver() }
 
-// Revision changes when the desk corrects what or where an incident is.
+// Revision changes when an incident's category or place is corrected.
 func Revision(i *alerts.Incident) string {
 	if at := i.Raised.Place.Point; at != nil && i.Original != nil {
 		if was := i.Original; was.Category != i.Raised.Category || was.Place.Point == nil || *was.Place.Point != *at {

@@ -14,6 +14,7 @@ const (
 	drillMark = "【演练】"
 	// policeMatter is all that is said of a discreet incident.
 	policeMatter = "警情"
+	keepAway     = "现场还有危险，先别靠近。"
 )
 
 // Going confirms that somebody's acceptance is kept. No message has the exact place.
@@ -55,6 +56,9 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 		if line != "" {
 			n.Advice += strings.TrimSuffix(line, "。") + "。"
 		}
+	}
+	if alerts.Dangerous(i) {
+		n.Advice = keepAway + n.Advice
 	}
 	if i.Unconfirmed() {
 		n.Advice = "待核实。" + n.Advice

@@ -30,6 +30,9 @@ type sent struct {
 	title    string
 	revision string // of that summons
 	latest   string // id of the latest message
+	priority int    // of that summons
+	declined bool   // he has declined since
+	anew     string // what tells a summons that rang anew from the first one
 	resting  bool   // the desk was told why he is not rung
 }
 
@@ -58,8 +61,11 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, n *news, s *su
 		}
 	}
 	key := bell.Key(summons)
-	newSummons := summoned && key != had.summons
-	sameSummons := summoned && key == had.summons && had.revision == n.revision
+	// A summons rings anew once it has become more urgent, or his "too far" has lapsed.
+	anew := summoned && had.priority > 0 && (had.declined && i.Answers[s.who.Person].Step == "" || priorityOf(i, summons) > had.priority)
+	newSummons := summoned && key != had.summons || anew
+	sameSummons := summoned && !newSummons && had.revision == n.revision
+	had.declined = had.declined || i.Answers[s.who.Person].Step == alerts.KindDeclined
 	settled := had.support && p.bell.SupportOver(i) && p.bell.EndingFor(i, s.who, had.alarm) == ""
 	calledSince := newSummons && (!summons.Event.IsZero() || summons.Wave > had.wave)
 	resting, neverRung := s.resting != "", had.summons == ""
@@ -83,6 +89,12 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, n *news, s *su
 		had.support, had.wave = summons.Support, summons.Wave
 		words := p.wordingOf(i, n, summons)
 		m = p.summonsMessage(i, s, summons, words)
+		if anew && key == had.summons {
+			had.anew = fmt.Sprint(n.revision, m.Priority)
+		}
+		if had.priority, had.declined = m.Priority, false; had.anew != "" {
+			m.ID = messageID(m.ID, had.anew)
+		}
 		had.summons, had.alarm, had.title, had.revision = key, i.AlarmOpen(), words.laterTitle, n.revision
 		p.report(i, s, summons, alerts.DeliverySent, "")
 	case neverRung:
@@ -115,17 +127,22 @@ func (p *Pusher) mayHaveHad(i *alerts.Incident, s *subscriber) bool {
 func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alerts.Summons, words wording) ntfy.Message {
 	m := ntfy.Message{
 		ID: messageID(s.who.Person, i.ID, bell.Key(summons)), Title: words.title, Text: words.text,
-		Priority: sounds, Actions: p.actions(i, s, summons),
+		Priority: priorityOf(i, summons), Actions: p.actions(i, s, summons),
 	}
-	switch {
-	case i.Grade <= alerts.Grade2, summons.Support:
-		m.Priority = ringsOn
-	case i.Grade == alerts.Grade3:
-		m.Priority = popsUp
-	case bell.IsSmall(p.bell.County.Rules(), i):
+	if m.Priority == sounds && bell.IsSmall(p.bell.County.Rules(), i) {
 		m.ID, m.Click = messageID(s.who.Person, madeIn(i, summons.Event), bell.Key(summons)), p.bell.Link(s.who.Home, i.ID)
 	}
 	return m
+}
+
+func priorityOf(i *alerts.Incident, summons alerts.Summons) int {
+	switch {
+	case i.Grade <= alerts.Grade2, summons.Support:
+		return ringsOn
+	case i.Grade == alerts.Grade3:
+		return popsUp
+	}
+	return sounds
 }
 
 // madeIn returns the incident that has an event: i, or one merged into it.
@@ -144,7 +161,7 @@ func (p *Pusher) laterMessage(i *alerts.Incident, n *news, s *subscriber, had *s
 	target := i.MergeTarget(p.bell.View.Shown)
 	ending, answer := p.bell.EndingFor(i, s.who, had.alarm), target.Answers[s.who.Person]
 	m.Priority = silent
-	if answer.Coming() || ending == bell.Enough {
+	if answer.Coming() || answer.SentHome() || ending == bell.Enough {
 		m.Priority = popsUp
 	}
 	switch {

@@ -76,7 +76,7 @@ func takenUp(i *alerts.Incident) bool {
 	called := slices.ContainsFunc(i.Waves, func(w alerts.Wave) bool { return w.By != "" && w.By != i.RaisedBy })
 	registered := slices.ContainsFunc(i.Log, func(l alerts.Line) bool {
 		b, registers := l.Event.Body.(*alerts.Registered)
-		return l.Event.Actor != "" && (registers && !b.Void || l.Event.Kind == alerts.KindGraded)
+		return l.Event.Actor != "" && (registers && !b.Void || l.Event.Kind == alerts.KindGraded || l.Event.Kind == alerts.KindCorrected)
 	})
-	return called || registered || i.Acked != nil || len(i.Assigned)+len(i.Support)+len(i.Corrections)+len(i.MergedIncidents) > 0
+	return called || registered || i.Acked != nil || len(i.Assigned)+len(i.Support)+len(i.MergedIncidents) > 0
 }

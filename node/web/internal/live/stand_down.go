@@ -9,7 +9,7 @@ import (
 // is sent once, even if the person may no longer see i: the wave that called may have been refused since.
 func (h *Hub) appendStandDownLocked(s *socket, i *alerts.Incident, items []item) []item {
 	wave, heard := s.heard.Waves[i.ID]
-	if expected := len(i.Waves) > 0 && i.Expects(s.who.Person); !heard && !expected {
+	if expected := len(i.Waves) > 0 && (i.Expects(s.who.Person) || i.Answers[s.who.Person].SentHome()); !heard && !expected {
 		return items // there was no alarm
 	}
 	if wave == 0 && (i.SentAfterAlarm(s.who.Person) || i.SoundsSupport(s.who.Roles)) || !s.markStoodDown(i.ID) {

@@ -51,7 +51,7 @@ func (h *Hub) appendWithdrawalLocked(s *socket, e *encoded, items []item) []item
 	}
 	h.shown[i.ID][s.slot] = false
 	h.held.forget(i.ID, s.slot)
-	if _, heard := s.heard.Waves[i.ID]; (heard || i.Expects(s.who.Person)) && s.markStoodDown(i.ID) {
+	if _, heard := s.heard.Waves[i.ID]; (heard || i.Expects(s.who.Person) || i.Answers[s.who.Person].SentHome()) && s.markStoodDown(i.ID) {
 		items = append(items, h.hiddenStandDownLocked(i))
 	}
 	return append(items, newItem("withdrawn", api.WithdrawnFrame{Type: "withdrawn", Incident: i.ID}))

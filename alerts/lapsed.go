@@ -1,0 +1,145 @@
+package alerts
+
+import "slices"
+
+// No mark outlives its reason. The record keeps what people said, and stations of every version fold it alike. What no longer holds
+// is left out here, for every screen, ring and call.
+
+// movedFrom is how far a place must move, in metres, before those who found it too far are asked again.
+const movedFrom = 300
+
+// tooFar are the reasons of somebody who declines because of the distance: that of the screens, and in full.
+var tooFar = []string{"far", "too_far"}
+
+// withoutLapsed returns i without the marks whose reason has gone, or i itself if it has none.
+func withoutLapsed(i *Incident) *Incident {
+	if len(i.Waves) == 0 || i.Status == StatusMerged {
+		return i
+	}
+	n, shared := i, true
+	own := func() *Incident {
+		if shared {
+			n, shared = new(*i), false
+			n.Answers = cloned(i.Answers)
+		}
+		return n
+	}
+	if end := lastRecall(i); end != nil {
+		for _, who := range recalled(i, end) {
+			own().Answers[who] = Answer{Step: KindReleased, Reason: ReasonOver, At: end.At, Event: end.Event.ID, Provisional: end.Provisional}
+		}
+	}
+	if !i.AlarmOpen() {
+		return n
+	}
+	for who, a := range i.Answers {
+		if declinedAnotherPlace(i, a) {
+			delete(own().Answers, who)
+			n.askedAnew = cloned(n.askedAnew)
+			n.askedAnew[who] = a.At
+		}
+	}
+	if i.Acked != nil && !ackStands(i) {
+		own().Acked = nil
+	}
+	return n
+}
+
+// SentHome reports whether the person was on his way, or had been sent, when the alarm ended.
+func (a Answer) SentHome() bool { return a.Step == KindReleased && a.Reason == ReasonOver }
+
+// lastRecall returns the latest line that ended the alarm and left the incident open, or nil.
+func lastRecall(i *Incident) *Line {
+	if i.Ended == nil && !slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Continues }) {
+		return nil
+	}
+	for k := range slices.Backward(i.Log) {
+		l := &i.Log[k]
+		b, corrects := l.Event.Body.(*Corrected)
+		ends := l.Event.Kind == KindStoodDown || corrects && b.endsAlarm() && slices.ContainsFunc(i.Waves, func(w Wave) bool { return i.after(l.Event.ID, w.Event) })
+		if ends && l.Verdict.Accepted() {
+			return l
+		}
+	}
+	return nil
+}
+
+// recalled returns those who were on their way before an end, or sent and had not answered. Whoever is on scene stays there.
+func recalled(i *Incident, end *Line) (out []PersonID) {
+	for who, a := range i.Answers {
+		if a.Coming() && a.Step != KindOnScene && endedAfter(i, end, a.Event) {
+			out = append(out, who)
+		}
+	}
+	for _, a := range i.Assigned {
+		if !i.Answers[a.Person].Coming() && i.assignmentActive(a.Person) && endedAfter(i, end, a.Event) {
+			out = append(out, a.Person)
+		}
+	}
+	return out
+}
+
+// endedAfter reports whether an end came after an event of i, or of an incident merged into it.
+func endedAfter(i *Incident, end *Line, event Hash) bool {
+	_, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == event })
+	return end != nil && l != nil && comesAfter(i, end, l)
+}
+
+// declinedAnotherPlace reports whether somebody declined because of the distance, and the place has moved since. A telephone's
+// keys give no reason, so that it may have been this one.
+func declinedAnotherPlace(i *Incident, a Answer) bool {
+	if a.Step != KindDeclined || i.Original == nil && len(i.MergedIncidents) == 0 {
+		return false
+	}
+	report, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == a.Event })
+	if l == nil || !slices.Contains(tooFar, a.Reason) && l.Event.BellWay() == "" {
+		return false
+	}
+	then, now := report.AsRaised().Place.Point, i.Raised.Place.Point
+	for k := 0; report.Log[k].Event.ID != a.Event; k++ {
+		if b, ok := report.Log[k].Event.Body.(*Corrected); ok && b.Place != nil && report.Log[k].Verdict.Accepted() {
+			then = b.Place.Point
+		}
+	}
+	return then != nil && now != nil && then.Distance(*now) > movedFrom
+}
+
+// ackStands reports whether the desk that stopped the calls knew of all that the alarm lacks now. It did not if the incident was
+// changed since, more was learnt of it, or somebody dropped out. A leader before FormatFacts refuses the desk's second word,
+// which counts all the same.
+func ackStands(i *Incident) bool {
+	var ack *Line
+	for k := range i.Log {
+		if l := &i.Log[k]; l.Event.Kind == KindAcknowledged && (l.Verdict.Accepted() || l.Verdict.Code == Stands) {
+			ack = l
+		}
+	}
+	if ack == nil {
+		return true
+	}
+	for _, report := range append([]*Incident{i}, i.MergedIncidents...) {
+		coming := map[PersonID]bool{}
+		for k := range report.Log {
+			l := &report.Log[k]
+			if !l.Verdict.Accepted() {
+				continue
+			}
+			news := false
+			switch b := l.Event.Body.(type) {
+			case *Graded, *Corrected, *Merged, *Relieved, *Returned:
+				news = true
+			case *Asked, *Attached:
+				news = l.Event.Kind != KindCallerGiven && !hasAnyRole(l.By.Roles, dispatchRoles)
+			case *Assigned:
+				coming[b.Person] = true
+			case *Responded:
+				comes := Answer{Step: b.Step}.Coming()
+				news, coming[l.Event.Actor] = coming[l.Event.Actor] && !comes && b.Reason != ReasonEnough, comes
+			}
+			if news && comesAfter(i, l, ack) {
+				return false
+			}
+		}
+	}
+	return true
+}
