@@ -112,7 +112,7 @@ func (i *Incident) mutedFor(who *Listener) bool {
 }
 
 // reaches reports whether a wave is meant for the listener, by role and place. Dispatchers hear every alarm in the
-// county. The uncertainty of the incident's place widens the ring.
+// county.
 func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
 	if w.Past || i.Held[w.Event] || len(w.To) > 0 && !slices.Contains(w.To, who.Person) {
 		return false
@@ -135,6 +135,5 @@ func (r *Rules) reaches(i *Incident, w *Wave, who *Listener) bool {
 	if who.Owns(i.Raised.Place) {
 		return true // it is in the person's own grid, wherever they are now
 	}
-	at := i.waveCentre(w)
-	return who.At != nil && at.Point != nil && who.At.Distance(*at.Point) <= max(w.Ring, r.checkingRing(i, who.Roles))+at.Radius
+	return who.mayBeWithin(max(w.Ring, r.checkingRing(i, who.Roles)), i.waveCentre(w))
 }

@@ -212,11 +212,11 @@ func (i *Incident) unansweredSupport(who *Listener) *Support {
 	if c.By == who.Person || part.comes || part.refused || i.supportEnded(&c) {
 		return nil
 	}
-	at := i.Raised.Place.Point
+	at := i.Raised.Place
 	if c.Place != nil && c.Place.Point != nil {
-		at = c.Place.Point
+		at = *c.Place
 	}
-	if who.At == nil || at == nil || who.At.Distance(*at) > SupportRing {
+	if !who.mayBeWithin(SupportRing, at) {
 		return nil
 	}
 	return &c

@@ -39,9 +39,9 @@ func (r *Rules) CatchmentOf(i *Incident) Catchment {
 		}
 	}
 	for _, s := range i.Support {
-		c.add(i.Raised.Place.Point, SupportRing)
+		c.add(i.Raised.Place.Point, SupportRing+i.Raised.Place.Radius)
 		if s.Place != nil {
-			c.add(s.Place.Point, SupportRing)
+			c.add(s.Place.Point, SupportRing+s.Place.Radius)
 		}
 	}
 	return c
@@ -59,7 +59,11 @@ func (c *Catchment) add(centre *Point, metres float64) {
 	c.circles = append(c.circles, circle{*centre, metres})
 }
 
-// Covers reports whether somebody may be called because of where he is; nil: that is unknown.
-func (c *Catchment) Covers(at *Point) bool {
-	return c.everywhere || at != nil && slices.ContainsFunc(c.circles, func(o circle) bool { return at.Distance(o.centre) <= o.metres })
+// Covers reports whether somebody may be called because he is exactly at a point; nil: that is unknown.
+func (c *Catchment) Covers(at *Point) bool { return c.MayCover(at, 0) }
+
+// MayCover is Covers for a position with an accuracy in metres.
+func (c *Catchment) MayCover(at *Point, accuracy float64) bool {
+	who := Listener{At: at, Accuracy: accuracy}
+	return c.everywhere || slices.ContainsFunc(c.circles, func(o circle) bool { return who.mayBeWithin(o.metres, Place{Point: &o.centre}) })
 }

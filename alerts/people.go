@@ -54,6 +54,8 @@ type Listener struct {
 	At     *Point // last known position, otherwise the home station's; nil: unknown
 	Skills []string
 	Duty   bool // on duty or available; otherwise they hear nothing
+
+	Accuracy float64 // of At, in metres; 0: not given, or At is the home station
 }
 
 // Heard is what a device has already sounded for.

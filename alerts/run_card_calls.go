@@ -28,7 +28,7 @@ func (r *Rules) OnRunCard(i *Incident, p Candidate) bool {
 		return true
 	}
 	ring := c.Rings[min(runCardRing, len(c.Rings))-1]
-	return p.At != nil && at.Point != nil && p.At.Distance(*at.Point) <= ring+at.Radius
+	return p.mayBeWithin(ring, at)
 }
 
 // freeForRunCard returns those on the run card who could still come, those on duty and nearest first.

@@ -49,8 +49,16 @@ func (r *Rules) CompleteRaised(b *Raised, by Subject) {
 
 // FarFromCounty reports whether a point must come from a device that does not know where it is, as 0, 0 does.
 func (t *Territory) FarFromCounty(p Point) bool {
-	near := t.Nearest(p)
-	return near != nil && near.Centre.Distance(p) > maxFromGrid
+	far := false
+	for k := range t.Areas { // asked of every position: the first grid nearly always settles it
+		if a := &t.Areas[k]; a.Kind == AreaGrid && a.Centre != nil {
+			if a.Centre.Distance(p) <= maxFromGrid {
+				return false
+			}
+			far = true
+		}
+	}
+	return far
 }
 
 // Surrounding is the place that covers all of points; false: there are none.

@@ -73,6 +73,7 @@ var limitSources = map[string]string{
 	"villages and stations":                                       "alerts MaxStations",
 	"characters in the name of a station or township":             "alerts MaxStationName",
 	"changes of one village's people that the history describes":  "node/internal/county/people KeptEdits namedInEdit",
+	"a person's position":                                         "alerts maxVagueness maxFromGrid",
 	"roles of a person":                                           "alerts maxGrants",
 	"security keys of a person":                                   "alerts MaxKeys",
 	"devices that a station lists":                                "node/access maxDevicesPerPerson maxDevices",

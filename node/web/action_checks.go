@@ -219,11 +219,21 @@ func (s *actionServer) complete(d *action, i *alerts.Incident) error {
 	case *alerts.Corrected:
 		return s.completeCorrected(b, i, locate)
 	case *alerts.Responded:
+		b.At = s.ownPlace(b.At)
 		return locate(b.At)
 	case *alerts.SupportRequested:
+		b.Place = s.ownPlace(b.Place)
 		return locate(b.Place)
 	}
 	return nil
+}
+
+// ownPlace returns where somebody says that he is, or nil if his device does not know. His action counts all the same.
+func (s *actionServer) ownPlace(p *alerts.Place) *alerts.Place {
+	if p != nil && p.Point != nil && !s.county.Territory().Locates(*p.Point, p.Radius) {
+		return nil
+	}
+	return p
 }
 
 // completeCorrected adds the point of a named place, and what the new category says.

@@ -117,7 +117,7 @@ func (s *dispatchServer) candidatesFor(who alerts.Subject, i *alerts.Incident) [
 	for k := range all {
 		if c := &all[k]; !c.Seen.IsZero() && !follows(c.Person) {
 			p, _ := s.county.Person(c.Person)
-			c.At, c.Seen = s.members.PlaceOf(p.Home), time.Time{}
+			c.At, c.Accuracy, c.Seen = s.members.PlaceOf(p.Home), 0, time.Time{}
 		}
 	}
 	return all

@@ -76,6 +76,43 @@ func TestWhosePositionsDispatchersGet(t *testing.T) {
 	})
 }
 
+// An officer whose phone put him 29 km away, give or take 35, once heard nothing of an alarm beside his post.
+func TestAVaguePositionExcludesNobody(t *testing.T) {
+	for name, c := range map[string]struct {
+		lon, lat     float64
+		accuracy     int
+		hears, shown bool
+	}{
+		"outside the ring":    {116.525, 39.365, 10, false, true},
+		"perhaps inside":      {116.525, 39.365, 4500, true, true},
+		"certainly outside":   {116.68, 39.52, 5000, false, true},
+		"too vague to say":    {116.68, 39.52, 5001, true, false},
+		"at 0, 0":             {0, 0, 10, true, false},
+		"far from the county": {121.47, 31.23, 10, true, false},
+	} {
+		inTown(t, func(t *testing.T, v *town) {
+			dispatcher := v.connect("hancun-post", "dispatcher", "x1")
+			officer := v.connect("xinzhuang", "officer", "d1", `"position":{"lon":116.7,"lat":39.5}`)
+			time.Sleep(2 * live.Tick)
+			officer.say(fmt.Sprintf(`{"type":"position","place":{"lon":%v,"lat":%v},"accuracy":%d}`, c.lon, c.lat, c.accuracy))
+			time.Sleep(2 * live.Tick)
+			taken := v.raise("hancun-post", v.signIn("hancun-post", "dispatcher"), `{"category":"abduction","place":{"lon":116.525,"lat":39.325}}`)
+			if hears := len(officer.got("alarm")) > 0; hears != c.hears {
+				t.Errorf("%s: he hears it: %v", name, hears)
+			}
+			if p := dispatcher.last(t, "positions")["positions"].([]any)[0].(map[string]any); (p["gone"] == nil) != c.shown {
+				t.Errorf("%s: the desk is shown %v", name, p)
+			}
+			call := fmt.Sprintf(`{"kind":"support_requested","place":{"lon":%v,"lat":%v,"radius":%d}}`, c.lon, c.lat, c.accuracy)
+			v.act("xinzhuang", v.signIn("xinzhuang", "officer"), taken.Incident, call)
+			time.Sleep(2 * live.Tick)
+			if s := dispatcher.last(t, "incident")["incident"].(map[string]any)["support"].([]any)[0].(map[string]any); (s["place"] != nil) != c.shown {
+				t.Errorf("%s: his call for support is %v", name, s)
+			}
+		})
+	}
+}
+
 // Accepting an alarm once made an old position look new.
 func TestAPositionKeepsItsAgeAndAccuracy(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {

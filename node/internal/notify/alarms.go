@@ -153,8 +153,7 @@ func (n *Notifier) assigned(i *alerts.Incident, at *presence.Whereabouts) []pers
 	out := map[alerts.PersonID]person{}
 	for _, s := range i.Assigned {
 		if who := n.bell.Listener(s.Person); len(who.Roles) > 0 && n.mayHoldNumber(who.Home) {
-			who.At = at.Of(s.Person)
-			out[s.Person] = person{who.Home, who}
+			out[s.Person] = person{who.Home, at.Locate(who)}
 		}
 	}
 	return slices.Collect(maps.Values(out))

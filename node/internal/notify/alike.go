@@ -5,6 +5,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/incident/presence"
 )
 
 // One message stands for all alike alarms (see bell.Alike) until one of them is confirmed, which then sends its own. When the
@@ -45,7 +46,7 @@ func (n *Notifier) toldOfAlikeLocked(a *alarm) map[recipient]bool {
 }
 
 // passOnLocked hands the ladder of an alarm that has just ended to the first open one that is alike and calls its recipient.
-func (n *Notifier) passOnLocked(ended *alerts.Incident, l *ladder, at *alerts.Point, open []*alarm) {
+func (n *Notifier) passOnLocked(ended *alerts.Incident, l *ladder, at *presence.Whereabouts, open []*alarm) {
 	if !l.Alarm || !l.wasTold() || ended.MergeTarget(n.bell.View.Shown).AlarmOpen() {
 		return
 	}
@@ -82,15 +83,14 @@ func (l *ladder) wasTold() bool {
 }
 
 // calls reports whether an open alarm is meant for a recipient.
-func (n *Notifier) calls(i *alerts.Incident, id alerts.PersonID, at *alerts.Point) bool {
+func (n *Notifier) calls(i *alerts.Incident, id alerts.PersonID, at *presence.Whereabouts) bool {
 	switch id {
 	case dutyNumber:
 		return i.Station == n.bell.Self.Station
 	case groups, api.KioskPerson(n.bell.Self.Station):
 		return n.waveHere(i, id == groups) > 0
 	}
-	who := n.bell.Listener(id)
-	who.At = at
+	who := at.Locate(n.bell.Listener(id))
 	_, summoned := n.bell.SummonsFor(i, who)
 	return summoned
 }

@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/incident/presence"
 	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/notifiers"
 )
@@ -39,17 +40,17 @@ func (n *Notifier) followUpLocked(open []*alarm, now time.Time) {
 		i, known := n.bell.View.Shown(l.Incident)
 		ending := bell.Done
 		if known {
-			ending = n.endingFor(i, l, at.Of(l.Person))
+			ending = n.endingFor(i, l, at)
 		}
 		switch {
 		case ending == "":
 			l.OverAt, l.PassedOn = time.Time{}, false
-			n.correctLocked(i, l, at.Of(l.Person))
+			n.correctLocked(i, l, at)
 			n.settleLocked(i, l)
 		case l.OverAt.IsZero():
 			l.OverAt = now
 			if known {
-				n.passOnLocked(i, l, at.Of(l.Person), open)
+				n.passOnLocked(i, l, at, open)
 			}
 			fallthrough
 		case now.Sub(l.OverAt) < keptFor:
@@ -102,11 +103,9 @@ func (n *Notifier) hasTwin(l *ladder) bool {
 	return false
 }
 
-func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *alerts.Point) bell.Ending {
+func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *presence.Whereabouts) bell.Ending {
 	if !isPlace(l.Person) {
-		who := n.bell.Listener(l.Person)
-		who.At = at
-		return n.bell.EndingFor(i, who, l.Alarm)
+		return n.bell.EndingFor(i, at.Locate(n.bell.Listener(l.Person)), l.Alarm)
 	}
 	if !i.MergeTarget(n.bell.View.Shown).AlarmOpen() || l.Person != dutyNumber && len(i.Corrections) > 0 && n.bell.County.Rules().Discreet(i) {
 		return bell.StoodDown
@@ -165,13 +164,12 @@ func (n *Notifier) settleLocked(i *alerts.Incident, l *ladder) {
 }
 
 // correctLocked tells a recipient that the desk has corrected what or where, unless a new summons is about to.
-func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *alerts.Point) {
+func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *presence.Whereabouts) {
 	revision := bell.Revision(i)
 	if revision == l.Revision || l.heldFor != "" {
 		return
 	}
-	who := n.bell.Listener(l.Person)
-	who.At = at
+	who := at.Locate(n.bell.Listener(l.Person))
 	s, summoned := n.bell.SummonsFor(i, who)
 	var ways []*way
 	for name, st := range l.Steps {

@@ -43,7 +43,7 @@ func (n *Notifier) wordsFor(i *alerts.Incident, l *ladder, ending bell.Ending) p
 
 // wordsNow is wordsFor at this moment. An incident that is gone has ended.
 func (n *Notifier) wordsNow(k ladderKey) phrases.Call {
-	at := n.cfg.Presence.Whereabouts().Of(k.Person)
+	at := n.cfg.Presence.Whereabouts()
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	i, known := n.bell.View.Shown(k.Incident)

@@ -176,12 +176,12 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 	if !known {
 		return "", nil
 	}
-	who := n.bell.Listener(k.Person)
-	who.At = n.cfg.Presence.Whereabouts().Of(k.Person)
+	at := n.cfg.Presence.Whereabouts()
+	who := at.Locate(n.bell.Listener(k.Person))
 	n.mu.Lock()
 	ending, key := bell.Done, ""
 	if l := n.ladders[k]; l != nil {
-		ending = n.endingFor(i, l, who.At)
+		ending = n.endingFor(i, l, at)
 		if st := l.step(way); st.Sent || way == api.ByCall { // a text that still waits is not what he answers
 			key = st.Summons
 		}

@@ -151,7 +151,7 @@ func TestWhereAnAlertIs(t *testing.T) {
 		"a kiosk is at its station":    {kiosk, Report{}, xintun.Place, false},
 		"a point is taken":             {walker, Report{Place: atDoor}, &school, false},
 		"a landmark is found":          {desk, Report{Place: &alerts.Place{Words: "辛屯小学门口"}}, &school, false},
-		"a vague point is dropped":     {walker, Report{Place: &alerts.Place{Point: &school, Radius: maxVagueness + 1}}, xintun.Place, true},
+		"a vague point is dropped":     {walker, Report{Place: &alerts.Place{Point: &school, Radius: 5001}}, xintun.Place, true},
 		"0, 0 is dropped":              {walker, Report{Place: &alerts.Place{Point: &alerts.Point{}}}, xintun.Place, true},
 		"a former grid is dropped":     {kiosk, Report{Place: &alerts.Place{Grid: "gone"}}, xintun.Place, true},
 		"a resident is at the code":    {phone, Report{Scanned: &xintun}, xintun.Place, false},

@@ -9,10 +9,6 @@ import (
 	"hivemesh/node/api"
 )
 
-// maxVagueness is the radius in metres above which a device's position says less than its station does: it comes from the
-// network's address, and would wake the wrong village.
-const maxVagueness = 5_000
-
 // resolvePlace returns where an alert is. One from a kiosk or a phone's page is never refused for its place: whoever sent
 // it may be unable to send it again. Desks and programs are told to name one.
 func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, r Report, dropped *api.Dropped) (alerts.Place, error) {
@@ -25,7 +21,7 @@ func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, r Report,
 		instead, hasInstead = in.countyPlace()
 	}
 	if onSite || !by.Dispatches() {
-		if hasInstead && given.Point != nil && (given.Radius > maxVagueness || territory.FarFromCounty(*given.Point)) {
+		if hasInstead && given.Point != nil && !territory.Locates(*given.Point, given.Radius) {
 			given.Point, given.Radius, dropped.Position = nil, 0, true
 		}
 		given.Radius = min(given.Radius, alerts.MaxReporterRadius)

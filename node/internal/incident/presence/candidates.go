@@ -63,8 +63,8 @@ func (c *CandidatePool) For(i *alerts.Incident) []alerts.Candidate {
 // at the others by home, roles and skills.
 func (c *CandidatePool) RunCard(rules *alerts.Rules, i *alerts.Incident) (out []alerts.Candidate) {
 	reached, posts := c.reached(i), c.responsiblePosts(i.Raised.Place)
-	onCard := func(p *alerts.Person, home place, at *alerts.Point) bool {
-		who := alerts.Listener{Subject: alerts.Subject{Roles: p.Roles}, Skills: p.Skills, At: at}
+	onCard := func(p *alerts.Person, home place, at *alerts.Point, accuracy int) bool {
+		who := alerts.Listener{Subject: alerts.Subject{Roles: p.Roles}, Skills: p.Skills, At: at, Accuracy: float64(accuracy)}
 		return rules.OnRunCard(i, alerts.Candidate{Listener: who, OfPost: slices.Contains(posts, home.current)})
 	}
 	found := map[*alerts.Person]bool{}
@@ -74,14 +74,14 @@ func (c *CandidatePool) RunCard(rules *alerts.Rules, i *alerts.Incident) (out []
 		}
 	}
 	for id, here := range c.at.seen {
-		if p := c.at.groups.Person(id); p != nil && onCard(p, place{}, &here.Point) {
+		if p := c.at.groups.Person(id); p != nil && onCard(p, place{}, &here.Point, here.Accuracy) {
 			found[p] = true
 		}
 	}
 	for _, h := range c.at.groups.Homes {
 		home := c.at.homeOf(h.Station)
 		for _, alike := range h.Alike {
-			if onCard(alike.People[0], home, home.at) {
+			if onCard(alike.People[0], home, home.at, 0) {
 				for _, p := range alike.People {
 					found[p] = true
 				}

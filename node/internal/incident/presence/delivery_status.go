@@ -192,7 +192,8 @@ func (w *Whereabouts) byDistance(people map[alerts.PersonID]api.DeliveryUpdate, 
 	out := make([]personAway, 0, len(people))
 	for who := range people {
 		one := personAway{who, unknownDistance}
-		if from := w.Of(who); from != nil && to != nil {
+		from := w.Locate(alerts.Listener{Subject: alerts.Subject{Person: who}}).At
+		if from != nil && to != nil {
 			one.metres = math.Round(from.Distance(*to))
 		}
 		out = append(out, one)

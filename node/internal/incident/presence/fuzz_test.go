@@ -36,7 +36,7 @@ func FuzzCast(f *testing.F) {
 			}
 		}
 		p := newPositions(agreedtime.New(time.Now))
-		if err := p.merge(b); err == nil {
+		if err := p.merge(b, &alerts.Territory{}); err == nil {
 			for who, at := range p.known {
 				if at.Point.Check() != nil || at.Person != who {
 					t.Errorf("took %+v of %q", at, who)

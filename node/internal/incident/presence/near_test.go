@@ -16,6 +16,7 @@ import (
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/wire"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/internal/harness/roomtest"
 	"hivemesh/node/internal/harness/roomtest/lower"
 )
@@ -74,7 +75,7 @@ func newCrowd(t *testing.T, seed uint64, villages, each int) *crowd {
 func (c *crowd) stir() {
 	time.Sleep(pick(c, time.Second, time.Hour))
 	for _, who := range c.some(pick(c, 0, 30)) {
-		c.SharePosition(who, &api.Position{Person: who, Point: *c.point(), At: time.Now()})
+		c.SharePosition(who, &api.Position{Person: who, Point: *c.point(), At: time.Now(), Accuracy: pick(c, 0, 10, 4000)})
 	}
 	c.connected.updateOwn(api.Presence{Units: c.some(pick(c, 0, 0, 5))})
 	c.SetTexting(c.IntN(4) == 0)
@@ -124,7 +125,7 @@ func (c *crowd) alarm() *alerts.Incident {
 		i.Assigned = append(i.Assigned, alerts.Assignment{Person: who, Event: alerts.Hash{2}, At: at})
 	}
 	if c.IntN(5) == 0 {
-		i.Support = []alerts.Support{{Event: alerts.Hash{3}, At: at, Place: pick(c, nil, &alerts.Place{Point: c.point()})}}
+		i.Support = []alerts.Support{{Event: alerts.Hash{3}, At: at, Place: pick(c, nil, &alerts.Place{Point: c.point(), Radius: pick(c, 0., 3000)})}}
 	}
 	for _, who := range c.some(pick(c, 0, 0, 4)) {
 		c.ReportDelivery(i.ID, []api.DeliveryUpdate{{Person: who, Wave: 1, Rung: alerts.DeliveryReached, At: at}})
@@ -163,6 +164,36 @@ func TestTheCatchmentHasEverybodyWhomAnIncidentCalls(t *testing.T) {
 		}
 		if all, near := called(at.Everybody), called(at.Within(rules.CatchmentOf(i))); !maps.EqualFunc(all, near, slices.Equal) {
 			t.Errorf("of %+v (-everybody +catchment):\n%s", i, cmp.Diff(all, near))
+		}
+	})
+}
+
+// Pushes, texts, calls and the run card reach an officer whose phone is not sure that he is outside their rings.
+func TestWhoMayBeInsideARingIsCalled(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := newCrowd(t, 1, 5, 20)
+		people, rules := c.cluster.File.People, c.county.Rules()
+		who := people[slices.IndexFunc(people, func(p alerts.Person) bool { return p.Home == "village-0" && p.Has(alerts.AuxiliaryPolice) })]
+		scene, rings := c.point(), rules.Categories["fire"].Rings
+		for name, ring := range map[string]float64{"wave": 1000, "support": alerts.SupportRing, "run card": rings[2]} {
+			i := &alerts.Incident{
+				Status: alerts.StatusReported, Grade: alerts.Grade1, Raised: alerts.Raised{Category: "fire", Place: alerts.Place{Point: scene}},
+				Waves: []alerts.Wave{{Number: 1, Ring: 1000, At: time.Now()}},
+			}
+			if name == "support" {
+				i.Support = []alerts.Support{{Event: alerts.Hash{3}, At: time.Now()}}
+			}
+			for accuracy, want := range map[int]bool{1900: false, 2100: true} {
+				outside := alerts.Point{Lon: scene.Lon, Lat: scene.Lat + (ring+2000)/111_195}
+				c.SharePosition(who.ID, &api.Position{Person: who.ID, Point: outside, At: time.Now(), Accuracy: accuracy})
+				_, called := rules.SummonsFor(i, c.Whereabouts().Locate(rights.ListenerOf(who)), time.Now())
+				if name == "run card" {
+					called = slices.ContainsFunc(c.NewCandidatePool(nil).RunCard(rules, i), func(p alerts.Candidate) bool { return p.Person == who.ID && rules.OnRunCard(i, p) })
+				}
+				if called != want {
+					t.Errorf("%s: 2 km outside, good to %d m: called is %v", name, accuracy, called)
+				}
+			}
 		}
 	})
 }

@@ -113,8 +113,9 @@ func (p *positions) batch(format uint64) [][]byte {
 	return out
 }
 
-// merge adds positions from another station. Errors wrap wire.ErrMalformed.
-func (p *positions) merge(b []byte) error {
+// merge adds positions from another station. Older stations also send those that locate nobody in the county: such a one ends
+// the position before it. Errors wrap wire.ErrMalformed.
+func (p *positions) merge(b []byte, county *alerts.Territory) error {
 	var forms []positionForm
 	if err := wire.Strict.Unmarshal(b, &forms); err != nil {
 		return fmt.Errorf("%w: positions: %w", wire.ErrMalformed, err)
@@ -135,8 +136,11 @@ func (p *positions) merge(b []byte) error {
 		case f.Gone:
 			delete(p.known, who)
 		case ok && outweighs(have, next):
-		case next.Point.Check() == nil:
+		case next.Point.Check() != nil:
+		case county.Locates(next.Point, float64(next.Accuracy)):
 			p.known[who] = next
+		default:
+			delete(p.known, who)
 		}
 	}
 	return nil

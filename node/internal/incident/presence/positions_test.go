@@ -29,11 +29,25 @@ func TestWhereSomebodyIsSaysTheLatestDevice(t *testing.T) {
 	}
 }
 
+// An older station shares whatever a phone says. The officer then counts at his home, and not where he was before.
+func TestAVaguePositionFromAnotherStationIsNone(t *testing.T) {
+	older, here := newPositions(agreedtime.New(time.Now)), newPositions(agreedtime.New(time.Now))
+	for _, accuracy := range []int{10, 35_000} {
+		older.moved("officer", &api.Position{Person: "officer", Point: alerts.Point{Lon: 116.68, Lat: 39.52}, At: time.Now(), Accuracy: accuracy})
+		if err := here.merge(older.batch(alerts.FormatFixes)[0], &alerts.Territory{}); err != nil {
+			t.Fatal(err)
+		}
+		if _, known := here.of("officer"); known != (accuracy == 10) {
+			t.Errorf("good to %d m: known is %v", accuracy, known)
+		}
+	}
+}
+
 func TestAccuracyTravelsOnlyToStationsThatTakeIt(t *testing.T) {
 	here, there := newPositions(agreedtime.New(time.Now)), newPositions(agreedtime.New(time.Now))
 	at := api.Position{Person: "officer", Point: alerts.Point{Lon: 116.5, Lat: 39.32}, At: time.Now().Truncate(time.Second).UTC(), Accuracy: 800, ByHand: true, Still: time.Minute}
 	here.moved(at.Person, &at)
-	if err := there.merge(here.batch(alerts.FormatFixes)[0]); err != nil {
+	if err := there.merge(here.batch(alerts.FormatFixes)[0], &alerts.Territory{}); err != nil {
 		t.Fatal(err)
 	}
 	got, _ := there.of(at.Person)

@@ -94,7 +94,7 @@ func New(cfg Config) *Tracker {
 	t.peer.HandleTopic(forecastReplyTopic, t.receiveForecast)
 	t.peer.HandleTopic(presenceTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.connected.merge(from, b) })
 	t.peer.HandleTopic(bellsTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.bells.merge(from, b) })
-	t.peer.HandleTopic(positionsTopic, func(_ string, _ alerts.StationID, b []byte) { _ = t.positions.merge(b) })
+	t.peer.HandleTopic(positionsTopic, func(_ string, _ alerts.StationID, b []byte) { _ = t.positions.merge(b, t.county.Territory()) })
 	t.peer.HandleTopic(askTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.colleagues.receiveAsk(from, b) })
 	t.peer.HandleTopic(answerTopic, func(_ string, from alerts.StationID, b []byte) { _ = t.colleagues.receiveAnswer(from, b) })
 	return t

@@ -31,16 +31,22 @@ func (w *Whereabouts) home(of alerts.StationID) *alerts.Point {
 	return at
 }
 
-// Of returns a person's position or home, or nil if neither is known.
-func (w *Whereabouts) Of(id alerts.PersonID) *alerts.Point {
-	if here, ok := w.seen[id]; ok {
-		return new(here.Point)
+// Locate returns a listener at his position or home, or nowhere if neither is known.
+func (w *Whereabouts) Locate(who alerts.Listener) alerts.Listener {
+	var home *alerts.Point
+	if listed, ok := w.t.people.ListedHome(who.Person); ok {
+		home = w.home(listed)
 	}
-	home, ok := w.t.people.ListedHome(id)
-	if !ok {
-		return nil
+	who.At, who.Accuracy = w.positionOr(who.Person, home)
+	return who
+}
+
+// positionOr returns a person's position and its accuracy in metres, or else home.
+func (w *Whereabouts) positionOr(id alerts.PersonID, home *alerts.Point) (*alerts.Point, float64) {
+	if here, seen := w.seen[id]; seen {
+		return new(here.Point), float64(here.Accuracy)
 	}
-	return w.home(home)
+	return home, 0
 }
 
 // Whereabouts returns where everybody is now.
@@ -69,10 +75,8 @@ func (w *Whereabouts) homeOf(listed alerts.StationID) place {
 // listener returns a person at his known position, else at his home.
 func (w *Whereabouts) listener(p *alerts.Person, home place) alerts.Listener {
 	who := rights.ListenerOf(*p)
-	who.Home, who.At = home.current, home.at
-	if here, seen := w.seen[p.ID]; seen {
-		who.At = new(here.Point)
-	}
+	who.Home = home.current
+	who.At, who.Accuracy = w.positionOr(p.ID, home.at)
 	if own := w.territory.OwnGrids(p.ID); len(own) > 0 {
 		who.Grids = append(slices.Clip(who.Grids), own...)
 	}
@@ -137,7 +141,7 @@ func (w *Whereabouts) apartFromHome(c alerts.Catchment) map[alerts.PersonID]bool
 		out[id] = true
 	}
 	for id, here := range w.seen {
-		if c.Covers(&here.Point) {
+		if c.MayCover(&here.Point, float64(here.Accuracy)) {
 			out[id] = true
 		}
 	}

@@ -100,8 +100,7 @@ func (p *Pusher) serveAnswer(w http.ResponseWriter, r *http.Request) {
 		p.serveWarningAnswer(w, r, t)
 		return
 	}
-	who := p.bell.Listener(t.person)
-	who.At = p.presence.Whereabouts().Of(t.person)
+	who := p.presence.Whereabouts().Locate(p.bell.Listener(t.person))
 	i, known := p.bell.View.Shown(t.incident)
 	if !known || p.outdated(t, who, i) {
 		api.NewProblem(http.StatusGone, "over", "this call is over", "see the latest notification, or the patrol page").Write(w)

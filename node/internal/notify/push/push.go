@@ -308,9 +308,7 @@ func (p *Pusher) subscriberOf(k ntfy.Key, at *presence.Whereabouts, resting func
 	if !ok {
 		return nil
 	}
-	s := &subscriber{key: k, since: address.Since, who: p.bell.Listener(id), resting: resting(id)}
-	s.who.At = at.Of(id)
-	return s
+	return &subscriber{key: k, since: address.Since, who: at.Locate(p.bell.Listener(id)), resting: resting(id)}
 }
 
 // source implements ntfy.Source.

@@ -39,10 +39,7 @@ func (h *Hub) LocalPresence() api.Presence {
 		if _, works := busy[p]; !s.who.Kiosk && (works || alerts.ReportedByName(s.who.Roles)) {
 			c.Units = append(c.Units, p)
 		}
-		at := s.position
-		if at == nil {
-			at = s.home
-		}
+		at := s.lastPlace()
 		if at == nil {
 			continue // unknown position: cannot be counted by place
 		}

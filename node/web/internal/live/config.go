@@ -52,6 +52,7 @@ type County interface {
 	Stations() []api.StationInfo
 	PlaceOf(alerts.StationID) *alerts.Point
 	Rules() *alerts.Rules
+	Territory() *alerts.Territory
 	ConfigText(which alerts.Kind) ([]byte, alerts.ConfigVersion)
 	Directory() *alerts.Directory
 	People() []alerts.Person

@@ -276,7 +276,7 @@ func (s *socket) lastPlace() *alerts.Point {
 // listener is who hears alarms on this socket: nobody, if the device has a newer one.
 func (s *socket) listener() alerts.Listener {
 	who := s.who.Listener
-	who.At, who.Duty = s.lastPlace(), s.duty && s.isNewest()
+	who.At, who.Accuracy, who.Duty = s.lastPlace(), float64(s.fix.accuracy), s.duty && s.isNewest()
 	return who
 }
 

@@ -233,8 +233,8 @@ func (h *Hub) admit(s *socket, w *session.Principal, f *api.HelloFrame) bool {
 	s.who, s.deviceName, s.duty = w, f.Device, f.Duty == nil || *f.Duty
 	s.home = h.homePlace(w)
 	if f.Position != nil && !w.Kiosk && !w.Resident {
-		s.position, _ = f.Position.Point()
-		s.fix = fix{point: *s.position, at: time.Now()}
+		p, _ := f.Position.Point()
+		h.locateLocked(s, &fix{point: *p, at: time.Now()})
 	}
 	for _, heard := range f.Heard {
 		var support *alerts.Support

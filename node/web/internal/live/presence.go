@@ -113,11 +113,22 @@ func (h *Hub) setPositionLocked(s *socket, p *fix) {
 	if s.slot < 0 {
 		return
 	}
-	s.device.moved.note(*p)
-	s.position, s.fix = &p.point, *p
+	if h.locateLocked(s, p) {
+		s.device.moved.note(*p)
+	}
 	h.places.update(s)
 	h.offerAlarmsLocked(s)
 	h.sharePositionLocked(s)
+}
+
+// locateLocked puts the person at a fix and returns true or, if that does not say where he is, at his home.
+func (h *Hub) locateLocked(s *socket, p *fix) bool {
+	if !h.county.Territory().Locates(p.point, float64(p.accuracy)) {
+		s.position, s.fix = nil, fix{}
+		return false
+	}
+	s.position, s.fix = &p.point, *p
+	return true
 }
 
 // applyDelayedLocked applies the latest position and duty that came too soon.
@@ -132,17 +143,14 @@ func (h *Hub) applyDelayedLocked(s *socket) {
 
 // sharePositionLocked starts, updates or ends sharing a person's position.
 func (h *Hub) sharePositionLocked(s *socket) {
-	if s.who.Kiosk || s.position == nil {
-		return
-	}
-	latest := alerts.LatestAnswer(s.who.Person, maps.Values(h.openIncidents))
-	if !alerts.SharesPosition(s.who.Roles, s.duty, alerts.LatestAnswer(s.who.Person, h.openAlarmsLocked)) {
+	if s.position == nil || !alerts.SharesPosition(s.who.Roles, s.duty, alerts.LatestAnswer(s.who.Person, h.openAlarmsLocked)) {
 		if s.shared {
 			s.shared = false
 			h.presence.SharePosition(s.who.Person, nil)
 		}
 		return
 	}
+	latest := alerts.LatestAnswer(s.who.Person, maps.Values(h.openIncidents))
 	s.shared, h.sharers[s.who.Person] = true, s.duty
 	h.presence.SharePosition(s.who.Person, &api.Position{
 		Person: s.who.Person, Point: *s.position, At: s.fix.at, Step: latest.Step,

@@ -129,6 +129,7 @@ export class Desk {
     this.own = new OwnStatus(`hive.own.${this.#device}`, {
       send: (frame) => void this.feed.send(frame),
       underWay: () => isUnderWay(this.county.incidents.values(), this.session.person?.id),
+      grids: () => this.county.grids.grids,
     });
   }
 

@@ -1,7 +1,7 @@
 import type { ClientFrame, Place, Point } from '../api/api';
 import type { Travel } from '../geo/eta';
 import { clock } from '../time/clock.svelte';
-import { type Fix, freshFor, isCoarse } from '../geo/fix';
+import { type Fix, freshFor, isCoarse, locates } from '../geo/fix';
 import { distance } from '../geo/geo';
 import { device, readJSON, tab, writeJSON } from '../browser/storage';
 
@@ -18,8 +18,6 @@ const [sendEvery, sendBeyond] = [5_000, 50];
 const handHoldsFor = 10 * 60_000;
 /** The largest accuracy and age that a station takes. */
 const largest = 1_000_000;
-/** A position that is less exact than this is no place for an answer or a report, in metres. */
-const vaguest = 10_000;
 
 /** The last position. time is by the device's clock, which is the only one that a page has when it loads. */
 interface Last {
@@ -34,6 +32,7 @@ export interface Link {
   send(frame: ClientFrame): void;
   /** Whether the person is on the way to an alarm or there: then the position is shared also off duty. */
   underWay(): boolean;
+  grids(): { place: Point }[];
 }
 
 /**
@@ -77,9 +76,12 @@ export class OwnStatus {
     writeJSON(device, `${this.key}.travel`, travel);
   }
 
+  /** The device's last position says nothing. The station is sent it all the same, so that it counts the person at home. */
+  readonly lost = $derived.by(() => this.#last !== undefined && !locates(this.#last.point, this.#last.accuracy, this.link.grids()));
+
   /** The last position, however old. */
   get fix(): Fix | undefined {
-    const last = this.#last;
+    const last = this.lost ? undefined : this.#last;
     return last && { at: clock.now - (Date.now() - last.time), accuracy: last.accuracy, by_hand: last.byHand };
   }
 
@@ -95,12 +97,12 @@ export class OwnStatus {
   /** The position as an incident's place. The accuracy widens the first ring: indoors it may be a kilometre. */
   get place(): Place | undefined {
     const radius = this.#last?.accuracy ?? 0;
-    return this.at && radius <= vaguest ? { ...this.at, ...(radius ? { radius } : {}) } : undefined;
+    return this.at ? { ...this.at, ...(radius ? { radius } : {}) } : undefined;
   }
 
   /** The point by which the station chooses alarms for this person: better an old one than the home station. */
   get lastPoint(): Point | undefined {
-    return this.#wanted() ? this.#last?.point : undefined;
+    return this.#wanted() && !this.lost ? this.#last?.point : undefined;
   }
 
   /** Follows the device if the person has allowed it before, and keeps the station's copy fresh. */

@@ -12,7 +12,7 @@ let own: OwnStatus;
 const find = (accuracy = 10): void => watch?.found({ coords: { longitude: lon, latitude: lat, accuracy } });
 
 function load(): void {
-  own = new OwnStatus('test', { send: (f) => void sent.push(f), underWay: () => underWay });
+  own = new OwnStatus('test', { send: (f) => void sent.push(f), underWay: () => underWay, grids: () => [{ place: { lon, lat } }] });
   own.start();
   own.welcomed(true);
 }
@@ -53,6 +53,18 @@ it('reports the accuracy, except to a station that would refuse it', () => {
   own.welcomed(false);
   find();
   expect(sent).toEqual([{ type: 'position', place: { lon, lat } }]);
+});
+
+it.each([
+  ['too vague', lon, lat, 35_000],
+  ['at 0, 0', 0, 0, 10],
+  ['far from the county', 121.47, 31.23, 10],
+])('counts nothing from a position that is %s, but tells the station', (_, longitude, latitude, accuracy) => {
+  find();
+  expect(own.exact).toEqual({ lon, lat });
+  watch?.found({ coords: { longitude, latitude, accuracy } });
+  expect([own.fix, own.at, own.exact, own.place, own.lastPoint].filter(Boolean)).toEqual([]);
+  expect(sent.pop()).toMatchObject({ place: { lon: longitude, lat: latitude }, accuracy });
 });
 
 it('takes a tap on the map only when asked to, and calls it so', () => {

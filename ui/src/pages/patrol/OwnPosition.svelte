@@ -10,7 +10,7 @@
 
   const good = $derived(isGood(own.fix, clock.now));
   const words = $derived.by(() => {
-    if (!own.fix) return say(own.following ? 'report.position.asking' : 'patrol.position.none');
+    if (!own.fix) return say(own.following && !own.lost ? 'report.position.asking' : 'patrol.position.none');
     return say(own.fix.by_hand ? 'patrol.position.tap' : 'patrol.position.gps', { fix: fixWords(own.fix, clock.now) });
   });
   const notice = $derived(own.placing ? say('patrol.position.placing') : own.trouble ? say(`patrol.position.${own.trouble}`) : '');
