@@ -4,11 +4,23 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"reflect"
 	"slices"
+	"time"
 )
 
 // The facts decide, not the first button. An answer stays a fact, and the fold draws nothing from it. Each station works out what
 // the answers call for. A post or centre signs that as a correction; what it may not sign is the desk's next step.
+
+// Facts is what a station has worked out of an incident's answers and marks.
+type Facts struct {
+	described   map[string]describedAnswer // the latest public answers here by question, also those that were taken back
+	conclusions []Conclusion
+	askedAnew   map[PersonID]time.Time // when they gave the answers that have lapsed
+}
+
+// Equal keeps incidents comparable for libraries that read no unexported field.
+func (f Facts) Equal(o Facts) bool { return reflect.DeepEqual(f, o) }
 
 // Conclusion is what an answer calls for, and the incident does not have yet. With only a question, the desk has to hear the
 // answer; for the question where, it has to find the place.
@@ -51,13 +63,13 @@ func WithFacts(r *Rules, i *Incident, places Places) *Incident {
 		c.signs = c.signs && !i.Held[c.Upon] && !signedUpon(i, c.Upon) && mayConclude(r, i, correctionFor(r, i, list[k:k+1]), false)
 	}
 	n := *i
-	n.conclusions = list
+	n.Facts.conclusions = list
 	return &n
 }
 
 // answerTo returns the answer of a report, which is i or was merged into it, and the line that gave it; nil: there is none here.
 func answerTo(i, report *Incident, question string) (string, *Line) {
-	if d, ok := i.described[question]; ok {
+	if d, ok := i.Facts.described[question]; ok {
 		_, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == d.event })
 		return d.answer, l
 	}
@@ -104,7 +116,7 @@ func raisedByAnswers(r *Rules, i *Incident) (out []Conclusion) {
 // placedByAnswer returns what the answer to where calls for. Without a place that a person has set, it is read against the place of
 // the report, so that it does not matter what was answered before.
 func placedByAnswer(i *Incident, places Places) []Conclusion {
-	said, ok := i.described[askWhere]
+	said, ok := i.Facts.described[askWhere]
 	if !ok || !i.AlarmOpen() {
 		return nil
 	}
@@ -150,9 +162,9 @@ func forTheDesk(r *Rules, i *Incident) []Conclusion {
 // holds under another category too, and after the public answers were deleted.
 func hurt(i *Incident) (told Hash, is bool) {
 	if i.Description != nil && i.Description.Answers[askHurt] == answerYes {
-		return i.described[askHurt].event, true
+		return i.Facts.described[askHurt].event, true
 	}
-	_, denied := i.described[askHurt]
+	_, denied := i.Facts.described[askHurt]
 	for _, report := range append([]*Incident{i}, i.MergedIncidents...) {
 		by := "" // the question whose answer says so
 		for k := range report.Log {
@@ -274,12 +286,12 @@ func correctionFor(r *Rules, i *Incident, list []Conclusion) *Corrected {
 // DueCorrection returns the event, not yet signed, with which a post or centre follows an answer; false: none is due. i comes from
 // WithFacts.
 func DueCorrection(r *Rules, i *Incident) (Event, bool) {
-	first := slices.IndexFunc(i.conclusions, func(c Conclusion) bool { return c.signs })
+	first := slices.IndexFunc(i.Facts.conclusions, func(c Conclusion) bool { return c.signs })
 	if first < 0 {
 		return Event{}, false
 	}
-	upon := i.conclusions[first].Upon
-	list := slices.DeleteFunc(slices.Clone(i.conclusions), func(c Conclusion) bool { return !c.signs || c.Upon != upon })
+	upon := i.Facts.conclusions[first].Upon
+	list := slices.DeleteFunc(slices.Clone(i.Facts.conclusions), func(c Conclusion) bool { return !c.signs || c.Upon != upon })
 	e := i.eventBy("", uponClient(i, upon), correctionFor(r, i, list))
 	e.Saw = i.Latest[FieldReport].Event
 	return e, true

@@ -37,7 +37,7 @@ func (r *Rules) WithAttachmentsFrom(i *Incident, source AttachmentSource) *Incid
 	if n == i {
 		n = new(*i)
 	}
-	n.Description, n.Caller, n.WordsLost, n.described = d, c, lost, described
+	n.Description, n.Caller, n.WordsLost, n.Facts.described = d, c, lost, described
 	if rung {
 		n.MergedIncidents = slices.Clone(n.MergedIncidents)
 		for k, m := range n.MergedIncidents {

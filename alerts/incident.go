@@ -117,11 +117,8 @@ type Incident struct {
 	KnownRecorded bool `json:"-"`
 	// Held is true of the events that call nobody until a dispatcher lets them go on; see WithHold. Never set in a fold.
 	Held map[Hash]bool `json:"-"`
-
-	// None of these is ever set in a fold.
-	described   map[string]describedAnswer // the latest public answers here by question, also those that were taken back
-	conclusions []Conclusion               // see WithFacts
-	askedAnew   map[PersonID]time.Time     // when they gave the answers that have lapsed
+	// Facts is what a station has worked out beside the fold; see WithFacts.
+	Facts Facts `json:"-"`
 }
 
 // Line is one line of an incident's history.

@@ -35,8 +35,8 @@ func withoutLapsed(i *Incident) *Incident {
 	for who, a := range i.Answers {
 		if declinedAnotherPlace(i, a) {
 			delete(own().Answers, who)
-			n.askedAnew = cloned(n.askedAnew)
-			n.askedAnew[who] = a.At
+			n.Facts.askedAnew = cloned(n.Facts.askedAnew)
+			n.Facts.askedAnew[who] = a.At
 		}
 	}
 	if i.Acked != nil && !ackStands(i) {

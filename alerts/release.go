@@ -60,7 +60,7 @@ func (i *Incident) ReleasedAsSurplus(who PersonID) (Answer, bool) {
 func (i *Incident) CalledByName(who PersonID) int {
 	a, answered := i.Answers[who]
 	for _, w := range slices.Backward(i.Waves) {
-		calls := !w.Past && !i.Held[w.Event] && slices.Contains(w.To, who) && !w.At.Before(i.askedAnew[who])
+		calls := !w.Past && !i.Held[w.Event] && slices.Contains(w.To, who) && !w.At.Before(i.Facts.askedAnew[who])
 		if calls && (!answered || a.releasedByRule() && i.calledSince(&w, who)) {
 			return w.Number
 		}
@@ -171,7 +171,7 @@ func (r *Rules) Surplus(i *Incident, from func() []Candidate) (out []Release) {
 	if over <= 0 || i.Raised.Wanted == 0 || !i.AlarmOpen() || i.Migrated != nil || i.Acked != nil || len(i.Support) > 0 || slices.ContainsFunc(i.Waves, byHand) {
 		return nil
 	}
-	if r.searches(i) || len(i.conclusions) > 0 {
+	if r.searches(i) || len(i.Facts.conclusions) > 0 {
 		return nil
 	}
 	leader := r.LeaderOf(i)

@@ -139,17 +139,11 @@ func TestWhomNobodyNeedsIsLetGo(t *testing.T) {
 		want []PersonID // two are wanted
 	}{
 		{"enough, and no more", func(s *story) { accept(s, KindAccepted, "vol", "vol2") }, nil},
-		{"the two that would come last", func(s *story) { accept(s, KindAccepted, everybody...) }, []PersonID{"vol2", "officer"}},
+		{"the two that would come last, but not the only officer", func(s *story) { accept(s, KindAccepted, everybody...) }, []PersonID{"vol2", "grid"}},
 		{"who is there stays", func(s *story) { accept(s, KindOnScene, "officer"); accept(s, KindAccepted, "vol", "vol2", "grid") }, []PersonID{"vol2", "grid"}},
 		{"all are there", func(s *story) { accept(s, KindOnScene, everybody...) }, nil},
 		{"a dispatcher sent him", func(s *story) {
 			s.tell(Accepted, "post", "li", &Assigned{Person: "officer"})
-			accept(s, KindAccepted, everybody...)
-		}, []PersonID{"vol2", "grid"}},
-		{"the run card needs him", func(s *story) {
-			c := s.rules.Categories["abduction"]
-			c.Needs = map[Grade][]Need{Grade1: {{Roles: []Role{Officer}, Count: 1}}}
-			s.rules.Categories["abduction"] = c
 			accept(s, KindAccepted, everybody...)
 		}, []PersonID{"vol2", "grid"}},
 		{"somebody there calls for support", func(s *story) {
@@ -186,10 +180,10 @@ func TestWhomNobodyNeedsIsLetGo(t *testing.T) {
 	s.raise("abduction")
 	accept(s, KindAccepted, everybody...)
 	due := s.rules.Surplus(s.now(), func() []Candidate { return people })
-	accept(s, KindOnScene, "officer")
+	accept(s, KindOnScene, "grid")
 	s.let(NotOpen, due[1])
 	s.let(Accepted, due[0])
-	s.tell(Accepted, "village", "grid", &Responded{Step: KindReleased}) // somebody else withdraws
+	s.tell(Accepted, "village", "vol", &Responded{Step: KindReleased}) // somebody else withdraws
 	if s.now().Coming() != 2 {
 		t.Errorf("%d are coming", s.now().Coming())
 	}

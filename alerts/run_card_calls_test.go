@@ -36,13 +36,15 @@ func TestWhomARunCardCalls(t *testing.T) {
 		"as many as lack, the nearest": {"abduction", []Candidate{onDuty("third", 7500, Officer), next, near, onDuty("vol", 10, Volunteer)}, []PersonID{"near", "next"}, 0},
 		"not beyond the third ring":    {"abduction", []Candidate{far}, nil, 1},
 		"but the responsible post":     {"abduction", []Candidate{with(far, ofPost)}, []PersonID{"far"}, 0},
-		"only its police":              {"missing", []Candidate{with(onDuty("dog", 20_000, Volunteer, "dog"), ofPost)}, nil, 1},
+		"only its police":              {"missing", []Candidate{with(onDuty("dog", 20_000, Volunteer, "dog"), ofPost)}, nil, 2},
 		"on duty first":                {"emergency", []Candidate{with(near, func(c *Candidate) { c.Off = true }), next}, []PersonID{"next"}, 1},
 		"quiet hours hold":             {"abduction", []Candidate{with(near, func(c *Candidate) { c.Resting = true })}, nil, 1},
 		"not from another alarm":       {"abduction", []Candidate{with(near, func(c *Candidate) { c.Busy = true }), next}, []PersonID{"next"}, 0},
 		"one person for two rows":      {"emergency", []Candidate{onDuty("both", 2000, Officer, "first_aid"), next}, []PersonID{"both"}, 0},
 		"a fire":                       {"fire", []Candidate{onDuty("hose", 1200, Guard, "firefighting"), near, next}, []PersonID{"near", "hose"}, 1},
-		"grade 2":                      {"missing", []Candidate{near, onDuty("dog", 5000, Volunteer, "dog")}, []PersonID{"dog"}, 0},
+		"grade 2":                      {"missing", []Candidate{near, onDuty("dog", 5000, Volunteer, "dog")}, []PersonID{"near", "dog"}, 0},
+		"police without a row":         {"violence", []Candidate{next, near, onDuty("aider", 10, Volunteer, "first_aid")}, []PersonID{"near"}, 0},
+		"none below grade 2":           {"traffic", []Candidate{near}, nil, 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newStory(t)

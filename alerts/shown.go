@@ -64,7 +64,7 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 	if i.AlarmOpen() && (Full(class) || !r.CategoryOf(i).Sealed) {
 		s.Description, s.Danger = i.Description, Dangerous(i)
 		s.MovedFrom = movedByAnswer(i)
-		s.PlaceUnsure = slices.ContainsFunc(i.conclusions, func(c Conclusion) bool { return c.Question == askWhere })
+		s.PlaceUnsure = slices.ContainsFunc(i.Facts.conclusions, func(c Conclusion) bool { return c.Question == askWhere })
 	}
 	if b := i.Original; r.hidesCorrection(who, i) {
 		s.Category, s.Grade, s.Place, s.Card = b.Category, b.Grade, b.Place, b.Card
@@ -77,7 +77,7 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		s.ShownFull = i.full(class == classBlind)
 		s.EndRequests = i.shownEndRequests(true, func(endRequest) bool { return i.MergedInto == "" })
 		s.Sealed, s.WordsLost = r.Sealed(i), len(i.WordsLost) > 0
-		s.Conclusions = i.conclusions
+		s.Conclusions = i.Facts.conclusions
 		s.Short, s.Acked, s.MigratedTo = r.shownShort(i), i.Acked.shown(), i.MigratedTo
 		s.ShownCourse, s.Thread = r.course(i, class != classFull), i.mergedThread("", i.MergedIncidents)
 		r.addMergedCourse(s.ShownCourse, i, i.MergedIncidents)

@@ -132,6 +132,7 @@ func TestAnUnconfirmedAlarmCallsByNameWhoHearsIt(t *testing.T) {
 		if w == nil || !slices.Equal(w.To, []PersonID{want}) {
 			t.Fatalf("called by name: %+v, want %s", w, want)
 		}
+		s.tell(Accepted, "post", "", w)
 		s.tell(Accepted, "post", "officer", &Confirmed{})
 	}
 }

@@ -14,7 +14,10 @@ func (r *Rules) cardClass(who Subject, i *Incident) string {
 	switch coming := i.Answers[who.Person].Coming(); {
 	case coming && who.Has(policeRoles...):
 		return classCard + ":" + string(who.Person) // his phone needs his step to offer the next one
-	case coming, i.CalledByName(who.Person) > 0:
+	case coming:
+		return classCard
+	}
+	if named := i.waveRef(i.CalledByName(who.Person)); named != nil && named.By != "" { // a station's calls go down a list
 		return classCard
 	}
 	return classVeiled
