@@ -32,6 +32,9 @@ func TestAnOldWomanRingsForHelpAndAStrangerIsAMissedCall(t *testing.T) {
 		if !help.Unconfirmed() || help.Grade != alerts.Grade1 || help.Raised.Place.Words != "东街12号" || help.Raised.Place.Grid != xinzhuang || len(p.ren.Heard()) == 0 {
 			p.t.Errorf("her call raised %+v, and she heard %q", help.Raised, p.ren.Heard())
 		}
+		if news := p.newsAt(post); strings.Count(news, "\n") != 1 || !strings.Contains(news, "又打来") {
+			p.t.Errorf("she rang twice more while nobody came, and the desk hears %q", news)
+		}
 		for role, want := range map[alerts.Role]bool{alerts.Dispatcher: true, alerts.Officer: true, alerts.GridLeader: true, alerts.Volunteer: false} {
 			if c := n.Rules().Next(alerts.Subject{Person: "x", Home: alerts.StationID(xinzhuang), Roles: []alerts.Role{role}}, help).Caller; (c != nil && c.Number == "03166600001") != want {
 				p.t.Errorf("a %s sees the caller %+v", role, c)
@@ -78,6 +81,16 @@ func TestATextFromALifelineIsACallForHelp(t *testing.T) {
 		}
 		if same := p.nodes[post].Rules().Similar(open[0], open); len(same) > 0 {
 			p.t.Error("the desk is offered to merge the calls from two homes")
+		}
+
+		if _, err := p.nodes[post].Do(p.t.Context(), alerts.Subject{Person: "officer-wang"}, open[1].ID, "", nil, &alerts.Responded{Step: alerts.KindAccepted}); err != nil {
+			p.t.Fatal(err)
+		}
+		time.Sleep(20 * time.Second)
+		p.ren.Dial(modemNumbers[post])
+		time.Sleep(20 * time.Second)
+		if news := p.newsAt(post); news != "" {
+			p.t.Errorf("she rang again while an officer is coming, and the desk hears %q", news)
 		}
 
 		p.net.Isolate(xinzhuang)

@@ -65,7 +65,7 @@ type caller struct {
 
 type call struct {
 	incident alerts.IncidentID
-	until    time.Time // a ring before then adds nothing while the incident is open
+	until    time.Time // a ring before then raises nothing while the incident is open
 	replied  bool      // a reply to each text could go on for ever with a machine
 }
 
@@ -86,8 +86,10 @@ func (l *Line) Ring(ctx context.Context, number string, returned bool) (say stri
 	contact, known := l.bell.People.ByNumber(number)
 	who := caller{number: sheet.PlainPhone(number), forHelp: contact.Lifeline() != ""}
 	var err error
-	switch {
-	case l.openLocked(who) != nil:
+	switch open := l.openLocked(who); {
+	case open != nil && who.forHelp && open.MergeTarget(l.bell.View.Shown).Coming() == 0:
+		l.addLocked(ctx, open, api.ByCall, againNote) // it sounds at the desk; the same words are added only once
+	case open != nil:
 		l.monitor.Dropped(api.ByCall, "repeat")
 	case who.forHelp:
 		report := l.callForHelp(contact)
@@ -139,7 +141,7 @@ func (l *Line) Text(ctx context.Context, t Text) (reply string, err error) {
 }
 
 func (l *Line) textForHelpLocked(ctx context.Context, who caller, contact alerts.Contact, words string) (reply string, err error) {
-	if i := l.openLocked(who); i == nil || !l.addLocked(ctx, i, words) {
+	if i := l.openLocked(who); i == nil || !l.addLocked(ctx, i, api.BySMS, words) {
 		report := l.callForHelp(contact)
 		report.Note = words + " " + report.Note
 		raised, err := l.raiseLocked(ctx, who, report)
@@ -171,7 +173,7 @@ func (l *Line) otherTextLocked(ctx context.Context, who caller, contact alerts.C
 		}
 		i, _ = l.bell.View.Incident(raised.Incident)
 	}
-	if i != nil && l.addLocked(ctx, i, words) {
+	if i != nil && l.addLocked(ctx, i, api.BySMS, words) {
 		return nil
 	}
 	report.Note = words + " " + textedNote
@@ -208,9 +210,9 @@ func notesBy(who alerts.PersonID, i *alerts.Incident) (n int) {
 
 // addLocked adds words to an incident in its caller's name, unless it has them. It reports whether it has them now: the
 // county's rules may let no reporter write notes.
-func (l *Line) addLocked(ctx context.Context, i *alerts.Incident, words string) bool {
+func (l *Line) addLocked(ctx context.Context, i *alerts.Incident, way, words string) bool {
 	if _, same := l.news.Find(i, words); same {
-		l.monitor.Dropped(api.BySMS, "repeat")
+		l.monitor.Dropped(way, "repeat")
 		return true
 	}
 	added, err := l.bell.Door.Do(ctx, l.subject(i.RaisedBy), i.ID, "", nil, &alerts.Note{Words: words})
