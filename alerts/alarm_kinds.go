@@ -215,7 +215,7 @@ func (b *Responded) apply(i *Incident, l Line, ref Ref) {
 	}
 }
 
-// SupportRequested (需要支援) asks for help at the scene. It sounds for all police and dispatchers, before any alarm.
+// SupportRequested (需要支援) asks for help at the scene. It sounds for police, dispatchers and the alarm's leader, before any alarm.
 type SupportRequested struct {
 	Words string `cbor:"1,keyasint,omitempty" json:"words,omitempty" held:"village"`
 	Place *Place `cbor:"2,keyasint,omitempty" json:"place,omitempty" held:"village"`

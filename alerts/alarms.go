@@ -16,13 +16,11 @@ func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) [
 	if !who.Duty {
 		return out
 	}
-	if i.callsSupport(who.Roles) {
-		for k := range i.Support {
-			s := &i.Support[k]
-			heard := h.Support[s.Event] || slices.ContainsFunc(s.Twins, func(e Hash) bool { return h.Support[e] })
-			if s.By != who.Person && !heard && !i.Held[s.Event] {
-				out = append(out, Alarm{Incident: i, Support: s, Provisional: s.Provisional})
-			}
+	for k := range i.Support {
+		s := &i.Support[k]
+		heard := h.Support[s.Event] || slices.ContainsFunc(s.Twins, func(e Hash) bool { return h.Support[e] })
+		if !heard && calledAs(r, i, s, &who.Subject) != notCalled {
+			out = append(out, Alarm{Incident: i, Support: s, Provisional: s.Provisional})
 		}
 	}
 	if w := r.waveFor(i, who, i.LastHeardWave(h)); w != nil {
@@ -32,13 +30,13 @@ func (r *Rules) appendAlarms(out []Alarm, i *Incident, who *Listener, h Heard) [
 	return out
 }
 
-// callsSupport reports whether a call for support is open that is meant for any of the roles.
+// callsSupport reports whether a call for support is open that is meant for any of the roles. calledAs adds the alarm's leader.
 func (i *Incident) callsSupport(roles []Role) bool {
 	return len(i.Support) > 0 && !i.Status.Closed() && (hasAnyRole(roles, policeRoles) || hasAnyRole(roles, dispatchRoles))
 }
 
 // SoundsSupport reports whether a call for support sounds for any of the roles. One that is made after the alarm has ended does:
-// whoever is still at the scene may need help.
+// whoever is still at the scene may need help. An alarm that has ended has no leader, so the roles decide.
 func (i *Incident) SoundsSupport(roles []Role) bool {
 	return i.callsSupport(roles) && slices.ContainsFunc(i.Support, func(s Support) bool { return !i.supportEnded(&s) })
 }

@@ -131,7 +131,7 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 	if a != nil && i.Held[a.Event] {
 		a = nil
 	}
-	if c := i.unansweredSupport(&who); c != nil && c.fresh(now) && (a == nil || !i.afterSupport(a.Event, a.At, c)) {
+	if c := unansweredSupport(r, i, &who); c != nil && c.fresh(now) && (a == nil || !i.afterSupport(a.Event, a.At, c)) {
 		s = Summons{Event: c.Event, Support: true, Missed: c.Missed > 0}
 	} else if a != nil {
 		s = Summons{Event: a.Event, ByName: true, ByDesk: true}
@@ -198,19 +198,24 @@ func (i *Incident) unansweredAssignment(who PersonID) *Assignment {
 }
 
 // unansweredSupport returns the latest call for support, if it is for this person and he has not said whether he goes.
-// An end of the alarm since then ends it.
-func (i *Incident) unansweredSupport(who *Listener) *Support {
-	if len(i.Support) == 0 || !hasAnyRole(who.Roles, policeRoles) {
+// An end of the alarm since then ends it, and so does a later call of his own.
+func unansweredSupport(r *Rules, i *Incident, who *Listener) *Support {
+	var c *Support
+	for k := range i.Support { // not by time: those of merged incidents are appended
+		s := &i.Support[k]
+		concerns := s.By == who.Person && !i.Held[s.Event] || calledAs(r, i, s, &who.Subject) >= asPolice
+		if concerns && s.Fine == nil && (c == nil || s.At.After(c.At)) {
+			c = s
+		}
+	}
+	if c == nil || c.By == who.Person || i.supportEnded(c) {
 		return nil
 	}
-	calls := slices.DeleteFunc(slices.Clone(i.Support), func(s Support) bool { return s.Fine != nil || i.Held[s.Event] })
-	if len(calls) == 0 {
+	if part := i.partIn(c, who.Person); part.comes || part.refused {
 		return nil
 	}
-	c := slices.MaxFunc(calls, func(a, b Support) int { return a.At.Compare(b.At) }) // those of merged incidents are appended
-	part := i.partIn(&c, who.Person)
-	if c.By == who.Person || part.comes || part.refused || i.supportEnded(&c) {
-		return nil
+	if calledAs(r, i, c, &who.Subject) == asLeader {
+		return c
 	}
 	at := i.Raised.Place
 	if c.Place != nil && c.Place.Point != nil {
@@ -219,7 +224,7 @@ func (i *Incident) unansweredSupport(who *Listener) *Support {
 	if !who.mayBeWithin(SupportRing, at) {
 		return nil
 	}
-	return &c
+	return c
 }
 
 // bellClient begins the client id of an answer that was given on a telephone, without a page.

@@ -172,7 +172,7 @@ type Assignment struct {
 	Provisional bool
 }
 
-// Support is a responder's call for help. It sounds for police and dispatchers, before any alarm.
+// Support is a responder's call for help. It sounds for police, dispatchers and the alarm's leader, before any alarm.
 type Support struct {
 	Event       Hash
 	By          PersonID

@@ -205,7 +205,7 @@ func (r *Rules) Show(who Subject, i *Incident, of func(PersonID) ResponderInfo, 
 			s.CheckIns[k].Name = of(s.CheckIns[k].Person).Name
 		}
 	}
-	r.addHelpers(&s, who, i, of, on)
+	addCalls(r, &s, who, i, of, on)
 	if !ok || i.Coming() == 0 {
 		return s, ok
 	}

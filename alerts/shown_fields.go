@@ -75,11 +75,11 @@ type Shown struct {
 	Earlier *ShownEarlier `json:"earlier,omitempty" doc:"with hive.v3 and later or Prefer: return=minimal only: timeline or thread begin with pages that are left out"`
 
 	*ShownNext   // for one viewer; nil in the version shared by a class
-	*ShownFull   // for people with full access
+	*ShownFull   // for people with full access; the alarm's leader gets Support
 	*ShownCourse // for people with full access, and partly for assigned handlers
 }
 
-// ShownFull is visible only with full access.
+// ShownFull is visible only with full access, except that Show gives the alarm's leader one with nothing but Support.
 type ShownFull struct {
 	Silent        bool                `json:"silent,omitempty"`
 	Sealed        bool                `json:"sealed,omitempty" doc:"whatever the rules in force say of its category"`
@@ -94,7 +94,7 @@ type ShownFull struct {
 	Called        []EmergencyCalled   `json:"called,omitempty"`
 	Answers       []ShownAnswer       `json:"answers,omitempty"`
 	Assigned      []ShownAssignment   `json:"assigned,omitempty"`
-	Support       []ShownSupport      `json:"support,omitempty"`
+	Support       []ShownSupport      `json:"support,omitempty" doc:"also for the alarm's leader"`
 	CancelRequest *ShownRef           `json:"cancel_asked,omitempty"`
 	CancelReason  string              `json:"cancel_reason,omitempty" doc:"found, mistake, or words"`
 	Continuing    bool                `json:"end_refused,omitempty" doc:"an end of the alarm was refused: the search continues"`
@@ -202,7 +202,7 @@ type ShownSupport struct {
 	Fine   *Stamp `json:"fine,omitempty" doc:"when the person said that he is fine, or the call was settled"`
 
 	SettledBy PersonID   `json:"settled_by,omitempty" doc:"the caller or a dispatcher"`
-	Name      string     `json:"name,omitempty" doc:"the caller's; with full access, while the call is open"`
+	Name      string     `json:"name,omitempty" doc:"the caller's; with full access and for the alarm's leader, while the call is open"`
 	Phone     string     `json:"phone,omitempty" doc:"like name, but only for the desk and the police, at a station that has the number"`
 	Sent      []PersonID `json:"sent,omitempty" doc:"whom the desk sent to this call; with full access"`
 

@@ -18,6 +18,41 @@ const (
 	reasonSupport = "support"
 )
 
+// callee is the capacity in which a call for support reaches somebody.
+type callee int
+
+const (
+	notCalled callee = iota
+	asDesk           // his page sounds
+	asPolice         // his telephone rings too, within SupportRing
+	asLeader         // his telephone rings wherever he is
+)
+
+// calledAs says whom a call is for, settled or not: the desks, the police and whoever leads the alarm on the ground.
+func calledAs(r *Rules, i *Incident, call *Support, who *Subject) callee {
+	switch {
+	case call.By == who.Person, i.Held[call.Event]:
+		return notCalled
+	case leadsCaller(r, i, call, who):
+		return asLeader
+	case !i.callsSupport(who.Roles):
+		return notCalled
+	case who.Has(policeRoles...):
+		return asPolice
+	}
+	return asDesk
+}
+
+// leadsCaller reports whether who leads the alarm on the ground, and may know of the call: one in a sealed incident that was merged
+// into the alarm would tell him where its victim is.
+func leadsCaller(r *Rules, i *Incident, call *Support, who *Subject) bool {
+	if !i.Answers[who.Person].Coming() || !r.leads(*who, i) || !r.SeesTeam(*who, i) {
+		return false
+	}
+	_, in := i.SupportCall(call.Event)
+	return slices.ContainsFunc(r.withPublicMerged(i), func(m *Incident) bool { return m.ID == in })
+}
+
 // SupportSettled (没事了, 已处理) ends a call for support.
 type SupportSettled struct {
 	Call Hash `cbor:"1,keyasint" json:"call" doc:"the event of the call"`
@@ -203,17 +238,48 @@ func (i *Incident) shownCallFor(p PersonID) *ShownSupport {
 	return &ShownSupport{Event: c.Event, By: c.By, Place: c.Place, At: Stamp(c.At), Missed: c.Missed > 0, Fine: (*Stamp)(c.Fine)}
 }
 
-// addHelpers adds to each open call who comes to it, and for the desk and the police how to reach its caller.
-func (r *Rules) addHelpers(s *Shown, who Subject, i *Incident, of func(PersonID) ResponderInfo, on Roads) {
-	var list []ShownSupport
-	if s.ShownFull != nil {
-		list = s.ShownFull.Support
-	} else if s.Mine != nil {
-		list = s.Mine.Support
+// addCalls shows the alarm's leader the calls for support, and adds to every shown call who comes to it.
+func addCalls(r *Rules, s *Shown, who Subject, i *Incident, of func(PersonID) ResponderInfo, on Roads) {
+	if len(i.Support) == 0 {
+		return
 	}
-	for k := range list {
-		shown := &list[k]
+	class := r.ClassOf(who, i)
+	if s.Mine != nil {
+		r.addHelpers(s.Mine.Support, r.seesTeam(who, class, i), i, of, on)
+	}
+	if !Full(class) {
+		if !slices.ContainsFunc(i.Support, func(c Support) bool { return calledAs(r, i, &c, &who) == asLeader }) {
+			return
+		}
+		s.ShownFull = &ShownFull{Support: i.shownSupport(func(c Support) bool { return c.By == who.Person || calledAs(r, i, &c, &who) == asLeader })}
+	}
+	r.addHelpers(s.Support, true, i, of, on)
+	for k := range s.Support {
+		shown := &s.Support[k]
+		if shown.Fine != nil || i.Status.Closed() {
+			continue
+		}
+		caller := of(shown.By)
+		shown.Name = caller.Name
+		if !Full(class) {
+			continue
+		}
+		if class != classOnlooker {
+			shown.Phone = caller.Phone
+		}
 		call, _ := i.SupportCall(shown.Event)
+		for _, a := range i.Assigned {
+			if !slices.Contains(shown.Sent, a.Person) && i.partIn(call, a.Person).sent {
+				shown.Sent = append(shown.Sent, a.Person)
+			}
+		}
+	}
+}
+
+// addHelpers adds to each open call who comes to it.
+func (r *Rules) addHelpers(list []ShownSupport, named bool, i *Incident, of func(PersonID) ResponderInfo, on Roads) {
+	for k := range list {
+		call, _ := i.SupportCall(list[k].Event)
 		if call.Fine != nil || i.Status.Closed() {
 			continue
 		}
@@ -221,21 +287,6 @@ func (r *Rules) addHelpers(s *Shown, who Subject, i *Incident, of func(PersonID)
 		if call.Place != nil && call.Place.Point != nil {
 			there.Raised.Place = *call.Place
 		}
-		class := r.ClassOf(who, i)
-		named := r.seesTeam(who, class, i)
-		shown.Responders = r.responders(&there, teamWork{}, named, of, on, func(p PersonID) bool { return i.partIn(call, p).comes })
-		if s.ShownFull == nil {
-			continue
-		}
-		caller := of(call.By)
-		shown.Name = caller.Name
-		if class != classOnlooker {
-			shown.Phone = caller.Phone
-		}
-		for _, a := range i.Assigned {
-			if !slices.Contains(shown.Sent, a.Person) && i.partIn(call, a.Person).sent {
-				shown.Sent = append(shown.Sent, a.Person)
-			}
-		}
+		list[k].Responders = r.responders(&there, teamWork{}, named, of, on, func(p PersonID) bool { return i.partIn(call, p).comes })
 	}
 }

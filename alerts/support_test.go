@@ -3,6 +3,7 @@ package alerts
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -43,6 +44,48 @@ func TestOnlyWhoSaidSoComesToACallForSupport(t *testing.T) {
 		shown, _ := s.rules.Show(deskMan, s.now(), func(PersonID) ResponderInfo { return ResponderInfo{} }, nil)
 		if got := [2]int{len(shown.Support[0].Responders), len(shown.Support[1].Responders)}; got != c.want {
 			t.Errorf("%s: %v come to the two calls, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestACallForSupportReachesTheLeaderAndNoOtherVillager(t *testing.T) {
+	calls := func(s *story, p PersonID) { s.tell(Accepted, "village", p, &SupportRequested{}) }
+	merged := func(s *story) {
+		s.rules.Categories["followed"] = s.rules.Categories["abduction"]
+		s.report(inc2, "villager", Raised{Category: "followed"}, "")
+		s.in(inc2, Accepted, "post", "officer", &SupportRequested{})
+		s.merge(inc2, inc)
+	}
+	for name, c := range map[string]struct {
+		then    func(*story)
+		reached bool
+	}{
+		"a searcher calls":   {func(s *story) { calls(s, "vol") }, true},
+		"he calls himself":   {func(s *story) { calls(s, "zhang") }, false},
+		"he has handed over": {func(s *story) { calls(s, "vol"); s.tell(Accepted, "village", "zhang", &Led{Person: "officer"}) }, false},
+		"he has gone home":   {func(s *story) { calls(s, "vol"); s.tell(Accepted, "village", "zhang", &Responded{Step: KindReleased}) }, false},
+		"he is handed the lead": {func(s *story) {
+			s.tell(Accepted, "village", "zhang", &Led{Person: "officer"})
+			calls(s, "vol")
+			s.tell(Accepted, "post", "li", &Led{Person: "zhang"})
+		}, true},
+		"in a merged report":                      {merged, true},
+		"in a merged report that is sealed since": {func(s *story) { merged(s); s.rules.Categories["followed"] = s.rules.Categories["domestic"] }, false},
+	} {
+		s := ledSearch(t)
+		s.rules.Moves[KindSupportRequested] = s.rules.Moves[KindAccepted]
+		c.then(s)
+		i := s.withMerged()
+		for p, want := range map[PersonID]bool{"zhang": c.reached, "vol2": false} {
+			who := Listener{Subject: storySubject(p), Duty: true} // nobody knows where he is
+			sounds := slices.ContainsFunc(s.rules.AlarmsFor(i, who, Heard{}), func(a Alarm) bool { return a.Support != nil })
+			summons, _ := s.rules.SummonsFor(i, who, s.clock)
+			shown, text := s.teamScreen(p, i)
+			if sounds != want || summons.Support != want || (shown.ShownFull != nil) != want {
+				t.Errorf("%s: %s's page sounds: %v, his telephone rings: %v, and he is shown %s", name, p, sounds, summons.Support, text)
+			} else if want && (shown.Support[0].Name == "" || strings.Contains(text, "timeline")) {
+				t.Errorf("%s: the leader is shown %s", name, text)
+			}
 		}
 	}
 }

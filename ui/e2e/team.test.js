@@ -354,6 +354,28 @@ test('the leader hears of a sighting, has its sector searched again, and speaks 
   await inSight(lin, '都到桥下来');
 });
 
+test('a call for support rings for the leader, who goes to help, and for no other searcher', async () => {
+  await add('vol-lin', { kind: 'support_requested', place: { lon: 116.5, lat: 39.3235 }, words: '被狗咬了' });
+  const call = zhang.getByRole('alertdialog', { name: '同事请求支援' });
+  await call.getByText('林晓').first().waitFor();
+  await zhang.reload();
+  await call.getByText('被狗咬了').waitFor();
+  await call.getByText(/最后位置.*\d+ 米/).waitFor();
+  await look(zhang, 'leader-called', allButColours);
+  await press(call, '收到');
+  await zhang.getByRole('status', { name: '林晓 请求支援' }).waitFor();
+  await look(zhang, 'leader-call-open', allButColours);
+  await press(zhang, '我去支援');
+  const helpers = lin.getByRole('status', { name: '来支援您的人' });
+  await helpers.getByText('张福来').waitFor();
+  await zhang.getByText('已告诉大家您去支援').waitFor();
+  await look(zhang, 'leader-helps', allButColours);
+  await press(helpers, '没事了');
+  await press(helpers, '对，不用来了');
+  await zhang.getByText(/林晓 \d\d:\d\d 说没事了/).waitFor();
+  for (const page of [gao, xu]) assert.doesNotMatch(page.heard, /被狗咬了|"support"/);
+});
+
 test('the lead is handed over, and the end of the search removes the sector from the phones', async () => {
   await press(await lead(zhang), '交给别人');
   await press(zhang, '王强 · 民警');

@@ -78,6 +78,30 @@ func TestAnOfficerOnHisWayIsAskedForSupportAndToldOfItsEnd(t *testing.T) {
 	})
 }
 
+func TestWhoeverIsHandedTheLeadIsTextedAnOpenCallForSupport(t *testing.T) {
+	const search = "【蜂巢报警】有人走失，请协助寻找（辛屯村）"
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{ID: "leader-zhang", Phone: new("13800000002")})
+		in := p.Raise(alerts.Raised{Category: "missing", Grade: alerts.Grade2})
+		for _, who := range []alerts.PersonID{"leader-zhang", "vol-gao"} {
+			p.Record(roomtest.Post, who, in, &alerts.Responded{Step: alerts.KindOnScene})
+		}
+		p.Record(roomtest.Post, "officer-wang", in, &alerts.SupportRequested{})
+		p.gets("leader-zhang", time.Minute)
+		p.desk(in, &alerts.Led{Person: "leader-zhang"})
+		p.gets("leader-zhang", 25*time.Second, "【蜂巢报警】同事请求支援：")
+		p.phone("leader-zhang").Send(ownNumber, "2")
+		p.wait(2 * time.Minute)
+		p.answered(in, "leader-zhang", alerts.KindOnScene) // and so he still leads
+		p.phone("leader-zhang").Send(ownNumber, "1")
+		p.gets("leader-zhang", time.Minute, search+"："+bell.Going)
+		i, _ := p.View.Shown(in)
+		p.desk(in, &alerts.SupportSettled{Call: i.Support[0].Event})
+		p.gets("leader-zhang", time.Minute, search+"："+string(bell.Settled))
+		p.gets("vol-gao", 0)
+	})
+}
+
 func TestACallForSupportInASealedCaseSaysNoMore(t *testing.T) {
 	atThePost(t, func(p *post) {
 		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}})

@@ -5,8 +5,7 @@
   import { isClosed } from '../lib/incident/closed';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { pointOf } from '../lib/geo/geo';
-  import { has, policeRoles } from '../lib/session/session.svelte';
-  import { comesTo, goToHelp, standingCalls } from '../lib/desk/support';
+  import { comesTo, goToHelp, mayHelp, standingCalls } from '../lib/desk/support';
   import { hourOf } from '../lib/time/times';
   import { agoWords } from '../lib/desk/where';
   import { say, type Key } from '../words/words.svelte';
@@ -20,7 +19,7 @@
 
   const me = $derived(desk.session.person);
   const calls = $derived(standingCalls(i, clock.now).filter((s) => s.by !== me?.id && (all || s.fine || comesTo(s, me?.id))));
-  const mayGo = $derived(has(me, policeRoles) && (i.may?.includes('accepted') ?? true));
+  const mayGo = $derived(mayHelp(desk, i));
   const going = (s: Support): boolean => comesTo(s, me?.id);
   const endWords = (s: Support): Key => (!s.settled_by ? 'checkin.fine.by' : s.settled_by === s.by ? 'support.fine.by' : 'support.settled.by');
 </script>
@@ -46,7 +45,7 @@
     </section>
   {/if}
 {/each}
-{#if i.mine?.helps}<p class:fine={i.mine.helps.fine} role="status"><strong>{say(i.mine.helps.fine ? 'checkin.fine.why' : 'support.task')}</strong></p>
+{#if i.mine?.helps && !i.support}<p class:fine={i.mine.helps.fine} role="status"><strong>{say(i.mine.helps.fine ? 'checkin.fine.why' : 'support.task')}</strong></p>
 {:else if i.mine?.said_fine && !i.mine.support && !isClosed(i)}<p class="fine" role="status">✓ {say('checkin.fine.own', { time: hourOf(i.mine.said_fine) })}</p>{/if}
 
 <style>

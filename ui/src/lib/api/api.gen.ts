@@ -1596,6 +1596,9 @@ export interface Shown {
    */
   steps?: ShownStep[];
   supervision?: ShownSupervision;
+  /**
+   * also for the alarm's leader
+   */
   support?: ShownSupport[];
   team?: ShownTeam;
   /**
@@ -2390,7 +2393,7 @@ export interface ShownSupport {
    */
   missed?: boolean;
   /**
-   * the caller's; with full access, while the call is open
+   * the caller's; with full access and for the alarm's leader, while the call is open
    */
   name?: string;
   /**
@@ -5336,6 +5339,9 @@ export interface IncidentDetail {
    */
   steps?: ShownStep[];
   supervision?: ShownSupervision;
+  /**
+   * also for the alarm's leader
+   */
   support?: ShownSupport[];
   team?: ShownTeam;
   /**

@@ -6,6 +6,7 @@ import type { Desk } from './desk.svelte';
 import { isComing, ownStep } from '../duty/ownactions';
 import { pointOf } from '../geo/geo';
 import { isOver } from '../incident/participation';
+import { has, policeRoles } from '../session/session.svelte';
 
 /** For how many ms a call that cannot be settled is urgent, and the end of a call is shown: the matter may stay open for days. */
 const freshFor = 30 * 60_000;
@@ -55,11 +56,17 @@ export function doForCall(desk: Desk, incident: string, call: string, action: Ac
   void desk.outbox.put(`${newID()}:for:${call.slice(0, callDigits)}`, `/v1/incidents/${incident}/events`, action);
 }
 
+/** Whether this person is asked to help: the police are, and whoever leads the alarm. */
+export function mayHelp(desk: Desk, i: Shown): boolean {
+  const me = desk.session.person;
+  return (has(me, policeRoles) || (me !== undefined && i.team?.leader?.person === me.id)) && (i.may?.includes('accepted') ?? true);
+}
+
 /** Says that this person goes to help. Somebody who is on the incident already sets off anew, so that the caller sees an answer. */
 export function goToHelp(desk: Desk, incident: string, call: string): void {
   const i = desk.county.incidents.get(incident);
   const step = i && ownStep(desk, i);
-  // After an alarm only those on scene can call for support themselves.
+  // After an alarm only those on scene keep it on their phones.
   const stays = i && step === 'on_scene' && isOver(i, desk.session.person?.id);
   const place = desk.here();
   desk.own.follow();

@@ -1,10 +1,9 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { callerAt, comesTo, goToHelp, openCalls } from '../../lib/desk/support';
+  import { callerAt, comesTo, goToHelp, mayHelp, openCalls } from '../../lib/desk/support';
   import { whereParts } from '../../lib/desk/where';
   import { nameIn } from '../../lib/duty/checkin';
-  import { has, policeRoles } from '../../lib/session/session.svelte';
   import { clock } from '../../lib/time/clock.svelte';
   import Bar from '../../parts/Bar.svelte';
   import { leadsSearch } from '../../team/lead';
@@ -15,7 +14,7 @@
 
   const me = $derived(desk.session.person);
   const calls = $derived(openCalls(i, clock.now).filter((s) => s.by !== me?.id && !comesTo(s, me?.id) && !s.responders?.length));
-  const mayGo = $derived(has(me, policeRoles) && (i.may?.includes('accepted') ?? true));
+  const mayGo = $derived(mayHelp(desk, i));
 
   function go(call: string): void {
     goToHelp(desk, i.id, call);
