@@ -270,14 +270,28 @@ test('somebody who is still at the scene can call for support after the alarm ha
   const { incident } = await office.post('/v1/alerts', { category: 'fire', place: { lon: 116.57, lat: 39.29 } });
   const [events, me] = [`/v1/incidents/${incident}/events`, await county.as('aux-liu')];
   await me.post(events, { kind: 'on_scene' });
-  await office.post(events, { kind: 'stood_down', reason: '火已扑灭' });
   await liu.getByRole('alertdialog', { name: '同事请求支援' }).getByRole('button', { name: '收到' }).click(); // 王强's, in the quarrel
   await liu.goto('about:blank');
   await liu.goto(county.at('hancun-post', `/patrol#${numberOf(incident)}`));
+  const support = liu.getByRole('button', { name: /需要支援/ });
+  await press(liu, '办完了');
+  await liu.getByRole('button', { name: '我再去一趟' }).waitFor();
+  await support.waitFor();
+  await shot(liu, 'after-done');
+
+  await me.post(events, { kind: 'on_scene' });
+  await office.post(events, { kind: 'stood_down', reason: '火已扑灭' });
+  await press(liu.getByRole('dialog', { name: '报警已解除' }), '知道了');
+  await support.waitFor();
+  await liu.reload();
   await liu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
-  await liu.getByRole('button', { name: /需要支援/ }).waitFor();
   await shot(liu, 'after-alarm');
-  await me.post(events, { kind: 'support_requested' });
+  await press(liu, '办完了');
+  await liu.getByRole('button', { name: '办完了' }).waitFor({ state: 'detached' });
+  await support.focus();
+  await liu.keyboard.down('Space');
+  await liu.getByText('支援请求已发出').waitFor();
+  await liu.keyboard.up('Space');
   await dispatch.getByRole('alert').filter({ hasText: '王强' }).getByRole('button', { name: '查看' }).click(); // the header names one call
   await dispatch.getByRole('alert').filter({ hasText: '刘洋 请求支援' }).waitFor();
 });

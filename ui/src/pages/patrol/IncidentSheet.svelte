@@ -98,7 +98,8 @@
         {:else if !isClosed(i)}
           {#if task.works}<Settling {task} />
           {:else if task.onlyReported && !isOfDepartment(desk.session.person)}<p role="status">{say(i.coming ? 'kiosk.taken' : 'phone.report.waits')}</p>{/if}
-          {#if task.part.step === 'on_scene' && !task.paperwork}<SupportButton {desk} incident={i} />{/if}
+          {#if task.over && !task.works && task.step === 'on_scene'}<button type="button" onclick={() => task.go('released')}>{say('phone.next.released')}</button>{/if}
+          {#if task.mayCall}<SupportButton {desk} incident={i} />{/if}
         {/if}
       </StepBar>
     </div>

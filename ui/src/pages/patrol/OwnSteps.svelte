@@ -87,7 +87,7 @@
 {:else if task.leads && may(i, 'announced')}{@render speak('')}
 {:else if under}<button type="button" onclick={() => (task.sheet = 'way')}>{say('sheet.way')}</button>{/if}
 {#if !step && !done}<button type="button" onclick={() => (task.sheet = 'decline')}>{say('phone.cannot')}</button>
-{:else if under && !task.paperwork}<SupportButton {desk} incident={i} />{/if}
+{:else if task.mayCall}<SupportButton {desk} incident={i} />{/if}
 
 <style>
   .thanks {

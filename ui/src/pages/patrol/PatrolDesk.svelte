@@ -81,11 +81,11 @@
     if (!i || i.sealed || desk.county.category(i.category)?.sealed) void desk.county.loadIncident(desk.client, id).catch(() => undefined);
   }
 
-  /** Incidents that need this person: alarms, and assignments that still need a report. */
+  /** Incidents that need this person: alarms, assignments that still need a report, and where he is still at the scene. */
   function onScreen(i: Shown): boolean {
     const me = desk.session.person?.id;
     const part = participationOf(i, me);
-    return !isClosed(i) && (part.assigned || (!isOver(i, me) && Boolean(i.alarm?.open || i.mine || isCommitted(part))));
+    return !isClosed(i) && (part.assigned || part.step === 'on_scene' || (!isOver(i, me) && Boolean(i.alarm?.open || i.mine || isCommitted(part))));
   }
   const stored = $derived(desk.feed.state === 'up' || desk.session.refused ? [] : storedTasks(desk.session.person?.id).filter((i) => !desk.county.incidents.has(i.id)));
   const open = $derived(isShutOut(desk) ? [] : [...desk.county.incidents.values(), ...stored].filter(onScreen));
@@ -168,10 +168,11 @@
     showWarning(who.desk, w.id);
   }
 
-  /** Closes the incident as well: nothing is left to do. */
+  /** Closes the incident as well, unless he is still at the scene, where he may need support. */
   function readEnd(id: string): void {
     read(pageDesks.desks, id);
-    if (chosenID === id) chosenID = undefined;
+    const stays = chosen && !isClosed(chosen) && participationOf(chosen, desk.session.person?.id).step === 'on_scene';
+    if (chosenID === id && !stays) chosenID = undefined;
   }
 
   function pick(name: string): void {

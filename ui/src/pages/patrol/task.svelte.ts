@@ -52,6 +52,12 @@ export class Task {
   /** His last step, also if it is still on this phone. */
   readonly step = $derived(ownStep(this.desk, this.incident));
   readonly next = $derived(this.step && isComing(this.step) ? steps[steps.findIndex((s) => s === this.step) + 1] : 'accepted');
+  /** He has 需要支援. 办完了 does not say that he has left; a release with a reason does. */
+  readonly mayCall = $derived.by(() => {
+    const { incident: i, step } = this;
+    const left = this.part.step === 'released' && Boolean((i.mine ?? i.answers?.find((a) => a.person === this.me))?.reason);
+    return !this.paperwork && (isComing(step) || (step === 'released' && !left));
+  });
   /** His next step is about sectors. */
   readonly searching = $derived.by(() => isComing(this.step) && (this.searcher.busy || leadsSearch(this.desk, this.incident)));
   /** Whoever goes to help is led to the caller. */
