@@ -197,7 +197,10 @@ inSmallCounty((seats) => {
     await select(desk, /林晓 请求支援/);
     const call = desk.getByRole('region', { name: '林晓 请求支援' });
     await reads(call, /北.*500 米/);
-    await touch(call, '已处理');
+    await call.getByRole('button', { name: '已处理' }).dblclick();
+    await reads(call, '林晓确实没事了吗');
+    await shot(desk, 'desk-settle');
+    await touch(call, '已确认人没事');
     await gone(call);
     const zhou = await seats.county.as('grid-zhou');
     await zhou.post(events, { kind: 'accepted' });

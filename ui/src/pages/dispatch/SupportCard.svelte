@@ -28,6 +28,13 @@
   const helpers = $derived((call.responders ?? []).map((r) => `${r.name ?? roleName(r.role ?? 'volunteer')} ${arrivalWords({ ...r, leads: false, searches: false }, clock.now)}`));
   /** Somebody who is sent with one touch goes to the latest call that has nobody. */
   const proposed = $derived(unansweredCall(i, clock.now)?.event === call.event ? ready.filter((p) => p.person !== call.by) : []);
+  let asking = $state(false);
+
+  function settleOrAsk(e: MouseEvent): void {
+    if (e.detail > 1) return; // the second click of a double click answers no question
+    if (helpers.length || asking) settle(desk, i, call.by);
+    else asking = true;
+  }
 </script>
 
 <StepCard {label} title={helpers.length ? label : say(call.missed ? 'desk.support.missed' : 'desk.support.alone', { person })} urgent>
@@ -38,11 +45,13 @@
     {#if number}<p>· <Dial {number} label="desk.responder.call" /></p>{/if}
   </div>
   {#if helpers.length}<p><strong>{say('desk.support.helpers', { who: helpers.join(say('desk.comma')) })}</strong></p>{/if}
+  {#if asking}<p role="alert"><strong>{say('support.settle.ask', { person })}</strong></p>{/if}
   {#snippet buttons()}
-    {#if may(i, 'assigned')}
+    {#if asking}<button type="button" class="act" onclick={() => (asking = false)}>{say('app.back')}</button>
+    {:else if may(i, 'assigned')}
       <SendButton ready={proposed} next {send}><button type="button" class:act={!helpers.length} onclick={choose}>{say('support.send')}</button></SendButton>
     {/if}
-    {#if maySettle(i)}<button type="button" class="plain" onclick={() => settle(desk, i, call.by)}>{say('support.settle')}</button>{/if}
+    {#if maySettle(i)}<button type="button" class="plain" onclick={settleOrAsk}>{say(asking ? 'support.closing.sure' : 'support.settle')}</button>{/if}
   {/snippet}
 </StepCard>
 

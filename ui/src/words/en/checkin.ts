@@ -72,6 +72,7 @@ export const enCheckIn: Record<keyof typeof zhCheckIn, string> = {
   'support.fine.no': 'I still need support',
   'support.fine.by': '{person} said at {time} that no help is needed any more',
   'support.settle': 'Settled',
+  'support.settle.ask': 'Once settled, nobody else is called to help. Is {person} really safe?',
   'support.settled.by': 'The desk settled the call of {person} at {time}',
   'support.settled.own': 'You have said that you are fine',
   'support.settled.desk': 'The desk has settled your call. Call again if you still need help.',

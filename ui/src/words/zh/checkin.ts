@@ -70,6 +70,7 @@ export const zhCheckIn = {
   'support.fine.no': '还要支援',
   'support.fine.by': '{person} {time} 说没事了，不用去支援了',
   'support.settle': '已处理',
+  'support.settle.ask': '结束后就不再叫人去支援。{person}确实没事了吗？',
   'support.settled.by': '{person} 的求援 {time} 已由值班室处理',
   'support.settled.own': '您已说没事了',
   'support.settled.desk': '值班室已处理您的求援。还要人，就再叫一次。',
