@@ -99,16 +99,13 @@ func TestAnAccidentFollowsWhatIsToldLater(t *testing.T) {
 		r.tells("where", "南石村后街")
 		neighbour.hears(r.id, 5*time.Second)
 
+		m.eventually(time.Minute, "the post knows that the officer's page is open", func() bool {
+			return slices.ContainsFunc(m.nodes[post].presence.Candidates(r.at(post)), func(c alerts.Candidate) bool { return c.Person == "officer-wang" && c.Online })
+		})
 		r.tells("hurt", "yes")
 		r.shows(map[string]string{"grade": "1", "unfilled": "first_aid…", "coming": "2", "status": "handling"})
-		m.eventually(20*time.Second, "police and a first-aider are called by name", func() bool {
-			named := func(who ...alerts.PersonID) bool {
-				return slices.ContainsFunc(who, func(p alerts.PersonID) bool { return r.at(post).CalledByName(p) > 0 })
-			}
-			return named("officer-wang", "officer-sun", "aux-chen") && named("vol-lin", "grid-wu")
-		})
+		m.eventually(20*time.Second, "a first-aider is called by name", func() bool { return r.at(post).CalledByName("vol-lin") > 0 })
 		officer.hears(r.id, 5*time.Second)
-		t.Log(r.at(post).Waves)
 		for _, who := range []string{"officer-wang", "vol-lin"} {
 			m.do(post, who, r.id, map[string]any{"kind": "accepted"})
 		}

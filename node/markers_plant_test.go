@@ -169,7 +169,7 @@ func (w writer) fill(form map[string]any, t reflect.Type, in string) map[string]
 	for k := range t.NumField() {
 		f := t.Field(k)
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
-		if _, given := form[name]; given || name == "-" {
+		if _, given := form[name]; given || name == "-" || name == "upon" { // a station names the answer that it follows
 			continue
 		}
 		switch field := in + "." + name; f.Type {

@@ -49,7 +49,7 @@ var (
 	residentReaders = readers{
 		"*": "admin", "card": "village, own box", "report": "village, own box", "conversation": "own box", "work": "own box",
 	}
-	// The reporter of this quarrel has answered that there is violence at home.
+	// The reporter of this quarrel has answered that a child is concerned, or that there were blows.
 	violenceReaders = readers{"*": "admin", "card": "reporter"}
 	shiftReaders    = readers{"*": "auxiliary, admin"}
 )
@@ -125,7 +125,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		ordinary := h.raise("ordinary", ordinaryReaders, "villager-ren", `{"category":"missing"}`)
 		silent := h.raise("silent", silentReaders, byKiosk, `{"category":"missing","silent":true}`)
 		quarrel := h.raise("quarrel", villageReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"no","first":"village"}}`)
-		violence := h.raise("violence", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"home"}}`)
+		violence := h.raise("violence", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"child"}}`)
 		twice := h.raise("twice", sealedReaders, "villager-ren", `{"category":"domestic_violence"}`)
 		sealed.handler, ordinary.handler, silent.handler = markerHandlers[0], markerHandlers[1], markerHandlers[2]
 		h.play(sealed, talkSteps, alarmSteps)
@@ -135,7 +135,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.play(violence, talkSteps)
 		h.play(h.raise("resident's", residentReaders, byResident, `{"category":"dispute","answers":{"blows":"no","first":"village"}}`), messageSteps)
 		h.play(h.raise("kiosk's", residentReaders, byKiosk, `{"category":"dispute","answers":{"blows":"no","first":"village"}}`), messageSteps)
-		h.raise("kiosk's sealed", sealedReaders, byKiosk, `{"category":"domestic_violence"}`)
+		h.raise("kiosk's sealed", sealedReaders, byKiosk, `{"category":"dispute","answers":{"blows":"home"}}`)
 		h.handOver()
 		h.search("while the incidents are open")
 		backups := m.setUpBackups(post)
@@ -175,9 +175,9 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.searchRestored(backups)
 		m.auditFindsNothing(post, caojiawu)
 
-		// Whoever took a quarrel leaves. Then a second report says that somebody is hurt, and the village loses sight of both.
+		// Whoever took a quarrel leaves. Then a second report tells of blows, and the village loses sight of both.
 		taken := h.raise("taken", villageReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"no","first":"village"}}`)
-		hurt := h.raise("hurt", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"hurt","first":"village"}}`)
+		hurt := h.raise("hurt", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"yes","first":"village"}}`)
 		leaver := h.hire(xinzhuang, "leaver", alerts.Grant{Role: alerts.GridWorker})
 		h.play(taken, []markerStep{{"accepted", leaver, `{}`}})
 		m.must(http.StatusAccepted, post, "/v1/people/"+leaver+"/end", admin, map[string]any{})
