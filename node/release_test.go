@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"testing"
@@ -73,7 +74,7 @@ func TestWhoGoesToAnotherAlarm(t *testing.T) {
 }
 
 // During a partition people accept alarms on both sides, one of them two. Afterwards he counts where he went last,
-// and surplus people are released on all their devices, except those at the scene.
+// and the desk is told who is not needed. Once it sends them home, they read that on all their devices.
 func TestASplitCalledMoreThanAreWanted(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		xu, phone := m.screen("vol-xu", zhangyong, nil), m.screen("vol-gao", xinzhuang, nil)
@@ -97,6 +98,16 @@ func TestASplitCalledMoreThanAreWanted(t *testing.T) {
 		m.step(post, "aux-liu", id, alerts.KindAccepted)
 		phone.leave()
 		m.net.Heal()
+		all := []alerts.PersonID{"grid-zhou", "vol-gao", "vol-xu", "vol-lin", "aux-liu"}
+		m.coming(post, id, time.Minute, all...)
+		time.Sleep(time.Minute)
+		m.coming(post, id, time.Second, all...)
+		desk := m.signIn(post, map[string]any{"person": "disp-li"})
+		if _, out := m.call(post, "GET", "/v1/incidents/"+id, desk, nil); fmt.Sprint(out["surplus"]) != "[vol-xu vol-gao]" {
+			t.Errorf("the desk is told of %v", out["surplus"])
+		}
+		m.must(http.StatusConflict, post, "/v1/incidents/"+id+"/surplus", desk, map[string]any{"people": []string{"aux-liu", "grid-zhou"}})
+		m.must(http.StatusAccepted, post, "/v1/incidents/"+id+"/surplus", desk, map[string]any{"people": all})
 		for _, at := range []string{xinzhuang, works} {
 			m.coming(at, id, time.Minute, "grid-zhou", "vol-lin", "aux-liu")
 			m.coming(at, panicked, 2*time.Second)

@@ -29,7 +29,7 @@ func (s *dispatchServer) sendHome(ctx context.Context, c *call, in *surplusInput
 	if err := rules.May(c.who.Within(i.Raised.Place), alerts.Action(alerts.KindStoodDown), i); err != nil {
 		return nil, err
 	}
-	releases := slices.DeleteFunc(rules.Surplus(i, func() []alerts.Candidate { return s.candidatesFor(c.who.Subject, i) }),
+	releases := slices.DeleteFunc(rules.Surplus(i, func() []alerts.Candidate { return s.responders.Candidates(i) }),
 		func(one alerts.Release) bool { return !slices.Contains(in.Body.People, one.Person) })
 	if len(releases) == 0 {
 		return nil, api.NewProblem(http.StatusConflict, string(alerts.NotOpen), "these people are needed after all, or have arrived", "look at the incident again").

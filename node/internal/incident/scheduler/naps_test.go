@@ -47,7 +47,7 @@ func plainSteps(s *Scheduler) []func() {
 		now, rules, open := time.Now(), s.county.Rules(), s.open()
 		candidates := s.presence.NewCandidatePool(open).For
 		s.conflicts = conflicts{}
-		s.release(open, nil, candidates)
+		s.release(open, nil)
 		short := slices.DeleteFunc(open, func(i *alerts.Incident) bool {
 			return !rules.Escalates(i) || !slices.Contains(s.records.Cells(), i.Cell)
 		})

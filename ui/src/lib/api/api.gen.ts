@@ -213,6 +213,10 @@ export type Action =
       category?: string;
       grade?: 1 | 2 | 3 | 4;
       /**
+       * somebody is hurt
+       */
+      hurt?: boolean;
+      /**
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
@@ -225,6 +229,10 @@ export type Action =
        */
       saw?: string;
       sealed?: boolean;
+      /**
+       * the answer that a station has followed
+       */
+      upon?: string;
       wanted?: number;
     }
   | {
@@ -1355,6 +1363,10 @@ export interface Shown {
   clocks?: ShownClock[];
   coming: number;
   /**
+   * what answers call for, and neither a station nor the desk has done yet
+   */
+  conclusions?: Conclusion[];
+  /**
    * for a reporter, his own; for whoever has it in hand or has full access, one for each report
    */
   conversations?: ShownConversation[];
@@ -1366,6 +1378,10 @@ export interface Shown {
    * the event of that correction; unlike its time, it stays the same when it is recorded
    */
   correction?: string;
+  /**
+   * it is still dangerous there: whoever is not of the police keeps his distance
+   */
+  danger?: boolean;
   /**
    * the departments that deal with it, in the order in which they were asked
    */
@@ -1504,6 +1520,7 @@ export interface Shown {
   mediator_asked?: ShownMediatorRequest;
   merged_into?: string;
   mine?: ShownMine;
+  moved_from?: PlaceForm;
   /**
    * the cell it is moving to, until the move is complete
    */
@@ -1538,6 +1555,10 @@ export interface Shown {
    */
   photos?: string[];
   place: PlaceForm;
+  /**
+   * the answer to where does not agree with place, or names none that is known; the desk has not decided yet
+   */
+  place_unsure?: boolean;
   progress?: ShownProgress;
   /**
    * a kiosk found it by its number, which shows only how far the work is
@@ -1600,6 +1621,10 @@ export interface Shown {
    * also for the alarm's leader
    */
   support?: ShownSupport[];
+  /**
+   * more are coming than wanted, and these are not needed: POST /v1/incidents/{id}/surplus sends them home
+   */
+  surplus?: string[];
   team?: ShownTeam;
   /**
    * what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here
@@ -1973,6 +1998,35 @@ export interface ShownClock {
    */
   stopped?: string;
 }
+export interface Conclusion {
+  /**
+   * somebody is hurt where no volunteer is called: ring 120, and add emergency_called
+   */
+  ambulance?: boolean;
+  answer?: string;
+  /**
+   * the category that it calls for: confirm it with corrected, or keep the present one with graded
+   */
+  category?: string;
+  /**
+   * the grade that it calls for: confirm it, or the present one, with graded
+   */
+  grade?: 1 | 2 | 3 | 4;
+  /**
+   * the category that asks the question
+   */
+  of: string;
+  /**
+   * a sealed report of something that is over: nobody was called
+   */
+  over?: boolean;
+  place?: PlaceForm;
+  question?: string;
+  /**
+   * the event of the answer
+   */
+  upon: string;
+}
 export interface ShownConversation {
   /**
    * where to visit him; never sent back to the reporter, whose screen may be a kiosk
@@ -2071,7 +2125,7 @@ export interface ShownReferral {
    */
   unstaffed?: boolean;
   /**
-   * returned automatically, because the category for which the rules referred it was corrected
+   * returned automatically, because the category or answer for which the rules referred it was corrected
    */
   withdrawn?: boolean;
   /**
@@ -3244,6 +3298,10 @@ export interface CategoryView {
    */
   police_only: boolean;
   /**
+   * what answers make of an incident; a report that comes with them is raised so
+   */
+  raises?: Raise[];
+  /**
    * what goes to a department by itself; the first row that fits counts
    */
   refers?: RouteView[];
@@ -3332,6 +3390,12 @@ export interface StepRow {
   needed?: boolean;
   passes?: string[];
   results?: Coded[];
+}
+export interface Raise {
+  answer: string;
+  category?: string;
+  grade?: 1 | 2 | 3 | 4;
+  question: string;
 }
 export interface RouteView {
   answer?: string;
@@ -5087,6 +5151,10 @@ export interface IncidentDetail {
   clocks?: ShownClock[];
   coming: number;
   /**
+   * what answers call for, and neither a station nor the desk has done yet
+   */
+  conclusions?: Conclusion[];
+  /**
    * for a reporter, his own; for whoever has it in hand or has full access, one for each report
    */
   conversations?: ShownConversation[];
@@ -5098,6 +5166,10 @@ export interface IncidentDetail {
    * the event of that correction; unlike its time, it stays the same when it is recorded
    */
   correction?: string;
+  /**
+   * it is still dangerous there: whoever is not of the police keeps his distance
+   */
+  danger?: boolean;
   /**
    * the departments that deal with it, in the order in which they were asked
    */
@@ -5243,6 +5315,7 @@ export interface IncidentDetail {
   mediator_asked?: ShownMediatorRequest;
   merged_into?: string;
   mine?: ShownMine;
+  moved_from?: PlaceForm;
   /**
    * the cell it is moving to, until the move is complete
    */
@@ -5277,6 +5350,10 @@ export interface IncidentDetail {
    */
   photos?: string[];
   place: PlaceForm;
+  /**
+   * the answer to where does not agree with place, or names none that is known; the desk has not decided yet
+   */
+  place_unsure?: boolean;
   progress?: ShownProgress;
   /**
    * a kiosk found it by its number, which shows only how far the work is
@@ -5343,6 +5420,10 @@ export interface IncidentDetail {
    * also for the alarm's leader
    */
   support?: ShownSupport[];
+  /**
+   * more are coming than wanted, and these are not needed: POST /v1/incidents/{id}/surplus sends them home
+   */
+  surplus?: string[];
   team?: ShownTeam;
   /**
    * what those who work on it said, the oldest first; with full access it is in timeline, and only what was said in merged incidents is here
@@ -7027,6 +7108,10 @@ export interface RaiseRequest {
    * dispatchers only: case number of another service
    */
   outside_number?: string;
+  /**
+   * it is not happening now: a report that is sealed, by its category or its answers, then sounds at the desk only
+   */
+  over?: boolean;
   place?: PlaceForm;
   /**
    * raised under coercion: no sound or light at this station
@@ -7912,6 +7997,13 @@ export interface Submitted {
    */
   pin?: string;
   sent: number;
+}
+export interface SurplusRequest {
+  /**
+   * @minItems 1
+   * @maxItems 1000
+   */
+  people: [string, ...string[]];
 }
 export interface Territory {
   /**
