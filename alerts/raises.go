@@ -79,3 +79,26 @@ func (p *problems) raises(r *Rules, id string, c Category) {
 		p.refuse(slices.ContainsFunc(c.Raises[:k], same), "同一个回答写了两条“按回答升级”，请删掉一条", "%s: an earlier row has the same answer", at)
 	}
 }
+
+// Describe says what a row of category c does, for whoever keeps the rules.
+func (row Raise) Describe(r *Rules, c Category) Text {
+	question, answer := Text{Zh: row.Question, En: row.Question}, Text{Zh: row.Answer, En: row.Answer}
+	for _, q := range c.Asks {
+		if k := slices.IndexFunc(q.Choices, func(o Coded) bool { return o.ID == row.Answer }); k >= 0 && q.ID == row.Question {
+			question, answer = q.Name, q.Choices[k].Name
+		}
+	}
+	then := Textf("在调度台响一次", "sounds once at the desk")
+	switch to := r.Categories[row.Category]; {
+	case row.Grade != 0:
+		then = Textf("升为 %d 级", "raises it to grade %d", row.Grade)
+	case row.Category == "":
+	case to.Sealed:
+		then = Textf("改为“%s”，保密，马上呼叫民警", "makes it “%s”, seals it and rings the police at once", to.Name)
+	case to.PoliceOnly():
+		then = Textf("改为“%s”，马上呼叫民警", "makes it “%s” and rings the police at once", to.Name)
+	default:
+		then = Textf("改为“%s”，马上报警", "makes it “%s” and sounds its alarm at once", to.Name)
+	}
+	return Textf("问“%[1]s”，答“%[2]s”：%[3]s", "the answer “%[2]s” to “%[1]s” %[3]s", question, answer, then)
+}

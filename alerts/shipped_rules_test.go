@@ -26,6 +26,19 @@ func shippedRules(t testing.TB) *Rules {
 	return &r
 }
 
+// A county that has not taken the shipped rows hears the same answers at its desk.
+func TestTheUsualRaisesAreTheShippedRows(t *testing.T) {
+	r := shippedRules(t)
+	for id, c := range r.Categories {
+		shipped := c.Raises
+		c.Raises = nil
+		r.Categories[id] = c
+		if usual, own := raisesOf(r, id); own || !slices.Equal(usual, shipped) {
+			t.Errorf("%s: without the key it has %v, and the shipped rows are %v", id, usual, shipped)
+		}
+	}
+}
+
 // The shipped rules keep the safety guarantees, whoever edits them.
 func TestShippedTables(t *testing.T) {
 	r := shippedRules(t)

@@ -57,11 +57,12 @@ type explanation struct {
 	Roles    []alerts.RoleSight        `json:"roles"`
 	Nearby   []alerts.NearbyKind       `json:"nearby,omitempty"`
 	Refers   []api.RouteView           `json:"refers,omitempty"`
+	Raises   []alerts.Raise            `json:"raises,omitempty"`
 }
 
 func explanations(r *alerts.Rules, categories []string) (out []explanation) {
 	for _, id := range categories {
-		e := explanation{id, r.YearsKept(id), map[string]alerts.Holders{}, r.RoleSights(id), r.NearbyFor(id), nil}
+		e := explanation{id, r.YearsKept(id), map[string]alerts.Holders{}, r.RoleSights(id), r.NearbyFor(id), nil, r.Categories[id].Raises}
 		for _, row := range r.Categories[id].Refers {
 			e.Refers = append(e.Refers, api.RouteView(row))
 		}
@@ -124,6 +125,7 @@ func explainCategories(to console, r *alerts.Rules) {
 	fmt.Fprintln(to.out, say("\n警情归档满保存年限后，所有站点都会删除大家写的文字。", "\nWhat people write is deleted so long after its incident was archived, at every station."))
 	explainFields(to, r, "")
 	explainNearby(to, r)
+	explainRaises(to, r, slices.Sorted(maps.Keys(r.Categories))...)
 	explainRoutes(to, r, slices.Sorted(maps.Keys(r.Categories))...)
 	if len(r.Roles) > 0 {
 		fmt.Fprintln(to.out, say("\n本县自设的角色：", "\nRoles of the county's own:"))
@@ -210,6 +212,7 @@ func explainCategory(to console, r *alerts.Rules, id string) {
 	if names := nearbyNames(r, id); names != "" {
 		fmt.Fprintln(to.out, say("显示附近的：%s", "Shown nearby: %s", names))
 	}
+	explainRaises(to, r, id)
 	explainRoutes(to, r, id)
 	explainVillage(to, r, c)
 	fmt.Fprintln(to.out, say("\n警情归档 %s后，所有站点都会删除文字、照片和语音。",
@@ -248,6 +251,21 @@ func explainNearby(to console, r *alerts.Rules) {
 	}
 	if len(rows) > 0 {
 		fmt.Fprintln(to.out, say("\n显示附近的：", "\nShown nearby:"))
+		table(to.out, rows)
+	}
+}
+
+// explainRaises says what answers make of the incidents of these categories.
+func explainRaises(to console, r *alerts.Rules, categories ...string) {
+	var rows [][]string
+	for _, id := range categories {
+		c := r.Categories[id]
+		for _, row := range c.Raises {
+			rows = append(rows, []string{nameOrID(c.Name.Zh, id), inLanguage(row.Describe(r, c))})
+		}
+	}
+	if len(rows) > 0 {
+		fmt.Fprintln(to.out, say("\n按回答升级：", "\nWhat answers raise:"))
 		table(to.out, rows)
 	}
 }

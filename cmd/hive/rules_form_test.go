@@ -46,6 +46,8 @@ func TestRulesAreChangedAndTriedByName(t *testing.T) {
 		{"rules offers --json", false, []string{`"state": "declined"`}},
 		{"rules change 公共设施 refers.about.lamp.instructions=当天修好", false, []string{"给部门的话：当天修好", "已生效"}},
 		{"rules explain 公共设施", false, []string{"什么坏了：路灯、电线", "当天修好"}},
+		{"rules explain 矛盾纠纷", false, []string{"答“家里人打人”：改为“家庭暴力”，保密，马上呼叫民警"}},
+		{"rules change 交通事故 删除问题=有没有人受伤", true, []string{"“交通事故”不再按这个回答自动升级"}},
 		{"rules --json", false, []string{`"instructions": "当天修好"`}},
 		{"rules change 供电所 --remove", true, []string{"角色“供电所”被删除", "石永电"}},
 		{"rules change 供电所 --remove --yes", false, []string{"已生效"}},

@@ -71,7 +71,7 @@ test('a county with the rules of the last release is offered what they lack, onc
   await button('去看看').click();
   await offer('路灯坏了').getByText('还没有人属于“供电所”').waitFor();
   await shot(page, 'rules-offers');
-  for (const name of ['说和了', '开证明', '走访、巡查', '民意参政组', '民事服务组', '什么坏了', '法院请办']) await offer(name).getByRole('button', { name: '采用' }).click();
+  for (const name of ['说和了', '按回答升级', '开证明', '走访、巡查', '民意参政组', '民事服务组', '什么坏了', '法院请办']) await offer(name).getByRole('button', { name: '采用' }).click();
   await offer('民风评议组').getByRole('button', { name: '不需要' }).click();
   await offer('民意参政组').getByRole('button', { name: '撤回' }).click();
   await page.reload();

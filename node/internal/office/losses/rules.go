@@ -22,6 +22,7 @@ func OfRules(c County, next *alerts.Rules) []api.Loss {
 	for _, id := range slices.Sorted(maps.Keys(next.Categories)) {
 		x.responders(id)
 		x.routes(id)
+		x.raises(id)
 	}
 	x.inputCategories()
 	x.texts()

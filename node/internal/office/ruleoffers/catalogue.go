@@ -17,6 +17,10 @@ var catalogue = []offer{
 		lacks: needsSignature, does: settleDoes, write: settle,
 	},
 	{
+		id: "raises", title: say("按回答升级：有人受伤、家里人打人，不等调度台", "Answers raise the incident without waiting for the desk"), format: alerts.FormatFacts,
+		lacks: func(r *alerts.Rules) bool { return len(missingRaises(r)) > 0 }, does: raisesDo, write: addRaises,
+	},
+	{
 		id: "service", title: say("开证明、办补贴先找网格员", "Services go to the grid worker first"), format: alerts.FormatVillage,
 		lacks: func(r *alerts.Rules) bool { return len(missingTiers(r, service)) > 0 }, write: func(d draft) { d.addTiers(service) },
 		does: always(say("现在“民生服务”都到派出所调度台。改后先交给本村的网格员，再到网格长、村干部，办好就自动办结；村里没人接或办不了，才转到乡镇。",

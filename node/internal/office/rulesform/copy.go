@@ -18,12 +18,12 @@ func (e *editor) neutralCard(path []any, name any) {
 	e.doc.Remove(within(path, "card_en")...)
 }
 
-// neutralQuestions removes a copy's questions, except those that decide who learns of a report. If helpers were to see answers,
-// it asks two that fit any alarm.
+// neutralQuestions removes a copy's questions, except those that decide who learns of a report, or raise it. If helpers were to
+// see answers, it asks two that fit any alarm.
 func (e *editor) neutralQuestions(path []any) {
 	asks, public := within(path, "asks"), false
 	for k, item := range slices.Backward(e.list(asks...)) {
-		if q, _ := item.(map[string]any); q["post"] == nil && q["chooses"] == nil {
+		if q, _ := item.(map[string]any); q["post"] == nil && q["chooses"] == nil && !e.raisesBy(path, q["id"]) {
 			public = public || q["public"] == "true"
 			e.doc.Remove(append(asks, k)...)
 		}

@@ -37,6 +37,7 @@ func (p Places) Differences(before, after *alerts.Rules) []alerts.Text {
 			out = append(out, alerts.Textf("删除%s：%s", "removed the %s %s", rowKinds[r.section], r.title))
 		}
 	}
+	out = append(out, raiseDifferences(before, after)...)
 	return append(out, otherDifferences(before, after)...)
 }
 
@@ -194,7 +195,7 @@ func without(list, others []string) []string {
 
 // uncovered returns a category without its seal, its lists and the fields of the form.
 func uncovered(c alerts.Category) alerts.Category {
-	c.Sealed, c.Asks, c.Steps, c.Codes, c.Refers, c.Village = false, nil, nil, nil, nil, nil
+	c.Sealed, c.Asks, c.Steps, c.Codes, c.Refers, c.Raises, c.Village = false, nil, nil, nil, nil, nil, nil
 	for _, f := range fieldsOf[categories] {
 		f.in(reflect.ValueOf(&c).Elem()).SetZero()
 	}

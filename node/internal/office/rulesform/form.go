@@ -72,6 +72,7 @@ func (p Places) edit(form *api.RulesForm, base *alerts.Rules, edits []api.RuleEd
 			form.Mistakes = append(form.Mistakes, api.RuleMistake{Section: edit.Section, Row: edit.Row, Field: edit.Field, What: alerts.TextOf(err)})
 		}
 	}
+	e.mendRaises()
 	e.dropEmptyController()
 	e.dropEmptySignIn()
 	var after *alerts.Rules
@@ -93,7 +94,7 @@ func (p Places) show(form *api.RulesForm, r *alerts.Rules, rows []row) {
 		if at.section == signIn && r.SignIn == nil && !p.County.Reads(alerts.FormatRights) {
 			continue
 		}
-		shown := api.RuleRow{Section: at.section, ID: at.id, Title: at.title, Notes: notes(at)}
+		shown := api.RuleRow{Section: at.section, ID: at.id, Title: at.title, Notes: notes(r, at)}
 		if role := alerts.Role(at.id); at.section == roles && r.IsDepartment(role) {
 			shown.Notes = p.servedBy(role)
 		}
@@ -146,12 +147,12 @@ func (f field) offer(all map[string][]alerts.Coded, r *alerts.Rules, at row, nam
 }
 
 // notes say what a category has that the form cannot change.
-func notes(r row) (out []alerts.Text) {
-	c, _ := r.value.(alerts.Category)
+func notes(r *alerts.Rules, at row) (out []alerts.Text) {
+	c, _ := at.value.(alerts.Category)
 	if c.Sealed {
 		out = append(out, say("保密类别：群众一方不会得知。", "Sealed: the public side learns nothing of it."))
 	}
-	return out
+	return append(out, raiseNotes(r, c)...)
 }
 
 // namedTwice refuses a new name that another row has: people choose by name.

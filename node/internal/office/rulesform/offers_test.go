@@ -15,7 +15,7 @@ import (
 	"hivemesh/node/internal/office/ruleoffers"
 )
 
-const allOffers = "settle service visits proposals review errands broken liaison lamps water"
+const allOffers = "settle raises service visits proposals review errands broken liaison lamps water"
 
 func released(t *testing.T, commit string, replace ...string) string {
 	t.Helper()
@@ -98,6 +98,11 @@ func TestEarlierRulesTakeEveryOfferAndKeepTheirComments(t *testing.T) {
 				t.Errorf("%s: %s (-shipped +got)\n%s", commit, id, diff)
 			}
 		}
+		for id, c := range r.Categories {
+			if diff := cmp.Diff(now.Categories[id].Raises, c.Raises); diff != "" {
+				t.Errorf("%s: what answers make of %s (-shipped +got)\n%s", commit, id, diff)
+			}
+		}
 		for k, m := range r.Moves {
 			for _, group := range []alerts.Role{"proposal_group", "review_group", "errand_group"} {
 				if slices.Contains(m.By, group) != slices.Contains(now.Moves[k].By, group) || r.Roles[group] != now.Roles[group] {
@@ -147,10 +152,11 @@ func TestWhatCannotApplyIsNotOffered(t *testing.T) {
 	}{
 		{"a new county", shipped, places.County, "lamps water"},
 		{"an older station", released(t, "ca5fc7b"), older, "settle service proposals review errands broken"},
-		{"no such categories", without.Text, places.County, "service visits proposals review errands liaison"},
+		{"no such categories", without.Text, places.County, "raises service visits proposals review errands liaison"},
 		{"ids and names in other use", released(t, "ca5fc7b", "  visit:\n", "  errand:\n", "  union: {", "  review_group: {", "zh: 共青团", "zh: 民意参政组",
-			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle service visits broken liaison lamps"},
+			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle raises service visits broken liaison lamps"},
 		{"another question", strings.Replace(shipped, "{id: lamp,", "{id: light,", 1), places.County, "water"},
+		{"no answer is to raise", regexp.MustCompile(`raises:\n(      - .*\n)+`).ReplaceAllString(shipped, "raises: []\n"), places.County, "lamps water"},
 		{"all goes elsewhere", fill(t, in("public_facility", "refers.all.to=民政所")...).Text, places.County, ""},
 	} {
 		if got := inState(offered(t, c.county, c.text), api.OfferOpen); got != c.want {
