@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"errors"
 	"io/fs"
 	"net"
@@ -106,6 +107,9 @@ func (n *Node) joinReply() ([]byte, error) {
 	}
 	if w.Rules, err = os.ReadFile(filepath.Join(n.cfg.Dir, config.RulesFile)); err != nil {
 		return nil, err
+	}
+	if older := config.ForLastRelease(w.Rules); !bytes.Equal(older, w.Rules) {
+		w.Rules, w.WholeRules = older, w.Rules
 	}
 	return wire.Canonical.Marshal(w)
 }

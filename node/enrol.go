@@ -29,11 +29,13 @@ const TokenLife = 24 * time.Hour
 type joinReply struct {
 	Founders []string `cbor:"1,keyasint"`
 	County   []byte   `cbor:"2,keyasint"` // county.yaml
-	Rules    []byte   `cbor:"3,keyasint"` // rules.yaml
+	Rules    []byte   `cbor:"3,keyasint"` // rules.yaml, as the last release can read it: a box may come with that program
 	Links    string   `cbor:"4,keyasint"`
 	Demo     bool     `cbor:"5,keyasint,omitempty"`
 	Home     string   `cbor:"6,keyasint"` // the founders' cell
 	Seeds    []string `cbor:"7,keyasint,omitempty"`
+
+	WholeRules []byte `cbor:"8,keyasint,omitempty"` // rules.yaml, if Rules leaves something out
 }
 
 // Founding describes a new county and its first station.
@@ -148,7 +150,11 @@ func (w joinReply) writeStation(cfg Config) error {
 	for _, s := range w.Founders {
 		founders = append(founders, alerts.StationID(s))
 	}
-	err := writeStation(cfg, config.FirstCell{Home: alerts.CellID(w.Home), Founders: founders}, Tables{County: w.County, Rules: w.Rules})
+	tables := Tables{County: w.County, Rules: w.Rules}
+	if w.WholeRules != nil {
+		tables.Rules = w.WholeRules
+	}
+	err := writeStation(cfg, config.FirstCell{Home: alerts.CellID(w.Home), Founders: founders}, tables)
 	if err == nil { // a station reads neither
 		_ = os.Remove(filepath.Join(cfg.Dir, config.DevicesFile))
 		_ = os.Remove(filepath.Join(cfg.Dir, config.FormerCountyFile))

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cmd/hive/internal/local"
+	"hivemesh/configs"
 	"hivemesh/node"
 	"hivemesh/node/api"
 )
@@ -21,25 +23,72 @@ import (
 // while an older station runs. .ci/packaged tests the upgrade from the latest release.
 const released = "63f5deb"
 
+// latestRelease is the commit of the program that a box's image may have.
+const latestRelease = "580d9631"
+
 func TestBesideTheFirstRelease(t *testing.T) {
 	if testing.Short() {
 		t.Skip("in the long tier")
 	}
-	program := buildReleased(t)
+	program := buildReleased(t, released)
 	t.Run("a county is upgraded station by station", func(t *testing.T) { upgradeStationByStation(t, program) })
 	t.Run("a killed station goes back", func(t *testing.T) { killAndGoBack(t, program) })
 }
 
-// buildReleased builds the released program from the repository's history.
-func buildReleased(t *testing.T) string {
+// A county that is founded today has keys in its rules with which the latest release does not start. A box with that program
+// joins all the same, and one with today's gets the whole file.
+func TestABoxOfTheLatestReleaseJoinsANewCounty(t *testing.T) {
+	port, root := freePorts(t), t.TempDir()
+	programs := map[string]string{"hancun-post": os.Args[0], "zhangyong": os.Args[0], "xinzhuang": buildReleased(t, latestRelease)}
+	s := &separate{t: t, stations: map[string]node.Config{}, running: map[string]*exec.Cmd{}}
+	t.Cleanup(func() {
+		for name := range s.running {
+			s.kill(name)
+		}
+	})
+	for k, name := range []string{"hancun-post", "zhangyong", "xinzhuang"} {
+		cfg := node.Config{Dir: filepath.Join(root, name), HTTP: fmt.Sprint("127.0.0.1:", port+k), Mesh: fmt.Sprint("127.0.0.1:", port+k+local.MeshPortGap)}
+		args := []string{"init", "--demo", "--station", name}
+		if k > 0 {
+			token, err := hive(t, "token", "--dir", s.stations["hancun-post"].Dir, "--station", name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			args = []string{"join", strings.Fields(token)[0]}
+		}
+		args = append(args, "--dir", cfg.Dir, "--http", cfg.HTTP, "--mesh", cfg.Mesh)
+		create := exec.Command(programs[name], args...)
+		create.Env = append(os.Environ(), childArgs+"="+strings.Join(args, "\n"))
+		if out, err := create.CombinedOutput(); err != nil {
+			t.Fatalf("%s %s: %v\n%s", args[0], name, err, out)
+		}
+		s.stations[name], s.program = cfg, programs[name]
+		s.start(name)
+		until(t, 30*time.Second, name+" serves", func() bool { return answers(s.url(name) + "/readyz") })
+	}
+	if text, err := os.ReadFile(filepath.Join(root, "zhangyong", "rules.yaml")); err != nil || !bytes.Equal(text, configs.Rules) {
+		t.Errorf("a box with today's program has other rules than its county (%v)", err)
+	}
+	var taken api.Submitted
+	alert := map[string]any{"category": "abduction", "id": "older", "place": map[string]any{"grid": "xinzhuang"}}
+	if status := s.ask("POST", s.url("xinzhuang")+"/v1/alerts", s.signIn("xinzhuang", map[string]any{"kiosk": true}), alert, &taken); status != http.StatusAccepted {
+		t.Fatalf("the older box answers an alert with %d", status)
+	}
+	for name := range s.stations {
+		s.recordedOnce(name, map[string]time.Time{string(taken.Incident): time.Now()})
+	}
+}
+
+// buildReleased builds a released program from the repository's history.
+func buildReleased(t *testing.T, commit string) string {
 	t.Helper()
 	dir := t.TempDir()
-	archive := func() ([]byte, error) { return exec.Command("git", "-C", "../..", "archive", released).Output() }
+	archive := func() ([]byte, error) { return exec.Command("git", "-C", "../..", "archive", commit).Output() }
 	source, err := archive()
 	if err != nil { // a shallow clone has only the latest commits
 		output, _ := exec.Command("git", "-C", "../..", "fetch", "--quiet", "--unshallow").CombinedOutput()
 		if source, err = archive(); err != nil {
-			t.Fatalf("the released program is built from the repository's history, which lacks %s: %v\n%s", released, err, output)
+			t.Fatalf("the released program is built from the repository's history, which lacks %s: %v\n%s", commit, err, output)
 		}
 	}
 	for _, step := range []*exec.Cmd{exec.Command("tar", "x"), exec.Command("go", "build", "-buildvcs=false", "-o", "released", "./cmd/hive")} {

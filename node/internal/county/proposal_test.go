@@ -67,10 +67,11 @@ func edited(t *testing.T, text []byte, old, now string) []byte {
 	return bytes.Replace(text, []byte(old), []byte(now), 1)
 }
 
-// A county that is founded today may have stations of the last release.
+// A county that is founded today may have stations of the last release, which get its rules when they join.
 func TestTheLastReleaseCanReadTheShippedRules(t *testing.T) {
 	const lastRelease = alerts.FormatTallies
-	shipped, err := config.LoadRules("")
+	given := config.ForLastRelease(configs.Rules)
+	shipped, err := config.ParseRules(given, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,7 +86,7 @@ func TestTheLastReleaseCanReadTheShippedRules(t *testing.T) {
 		t.Fatal(err)
 	}
 	known := keysIn(t, text)
-	for key := range keysIn(t, configs.Rules) {
+	for key := range keysIn(t, given) {
 		if !known[key] {
 			t.Errorf("the shipped rules use %s, which those of the last release do not", key)
 		}

@@ -136,7 +136,7 @@ rounds:
 	}
 	// These few have everything that a category can have, and are checked sooner than all.
 	maps.DeleteFunc(r.Categories, func(id string, _ alerts.Category) bool {
-		return !slices.Contains([]string{"abduction", "dispute", "domestic_violence", "inspection", "test"}, id)
+		return !slices.Contains([]string{"abduction", "dispute", "domestic_violence", "inspection", "test", "violence"}, id)
 	})
 	r.Alike, r.Tallies = [][]string{{"dispute", "domestic_violence"}}, r.Tallies[:3]
 	wantChinese(t, r, 500, func() error { return errors.Join(r.Check(), r.CheckPlausible()) })

@@ -2,13 +2,16 @@ package config
 
 import (
 	"bytes"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"hivemesh/alerts"
 	"hivemesh/configs"
+	"hivemesh/node/internal/formats/yamledit"
 	"hivemesh/node/textfile"
 )
 
@@ -83,6 +86,25 @@ func addEnglishCards(r, shipped *alerts.Rules) {
 			r.Categories[id] = c
 		}
 	}
+}
+
+// ForLastRelease returns a file of rules without the key raises, with which a program before alerts.FormatFacts does not start.
+// A file that does not have the key is returned as it is, and so is one that cannot be edited.
+func ForLastRelease(file []byte) []byte {
+	text, err := textfile.Decode(file)
+	var r alerts.Rules
+	if err != nil || !strings.Contains(text, "raises") || textfile.YAML(file, &r) != nil {
+		return file
+	}
+	doc := yamledit.Open(text)
+	for _, id := range slices.Sorted(maps.Keys(r.Categories)) {
+		doc.Remove("categories", id, "raises")
+	}
+	older, err := doc.Text()
+	if err != nil || older == text {
+		return file
+	}
+	return []byte(older)
 }
 
 // versionLine matches the line that says which version a rules file is based on.
