@@ -85,7 +85,7 @@ func TestANewCategoryHasNoWordsOfItsModel(t *testing.T) {
 	for _, id := range []string{"fire", "dispute", "domestic_violence"} {
 		form, model := fill(t, "add categories new 溺水 "+id), inForce.Categories[id]
 		after, _ := Read(form.Text)
-		if len(form.Mistakes) > 0 || len(form.Differences) != 1 {
+		if len(form.Mistakes) > 0 || len(form.Differences) != 1+len(model.Raises) {
 			t.Fatalf("from %s: mistakes %v, differences %v", id, form.Mistakes, form.Differences)
 		}
 		c := after.Categories["new"]
