@@ -81,7 +81,7 @@ func (i *Incident) OnlyOwnAssignmentsSince(field Field, saw Hash, by PersonID) b
 		case !l.Verdict.Accepted() || FieldOf(l.Event.Kind) != field:
 		case l.Event.ID == saw:
 			return true
-		case l.Event.Kind == KindCorrected && l.Event.Actor == "":
+		case l.Event.Kind == KindConcluded:
 		case l.Event.Kind != KindAssigned || l.Event.Actor != by:
 			return false
 		}

@@ -95,8 +95,6 @@ func (r *Rules) postMayDecide(k Kind, in *Incident) bool {
 		return r.IsTest(in) || r.dueForProposal(in) != nil || r.settled(in) || r.SettledByAssignee(in) || r.closedUponAnswer(in)
 	case KindReferred:
 		return r.dueReferral(in) != nil
-	case KindCorrected:
-		return true // see mayConclude
 	case KindLevelChanged:
 		return r.ForVillage(in)
 	case KindAssigned:

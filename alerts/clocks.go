@@ -124,8 +124,8 @@ func (i *Incident) times() times {
 			continue
 		}
 		t.note(l)
-		if i.reopens(l) || l.Event.Kind == KindCorrected && len(i.Waves) > 0 && i.Waves[0].Event == l.Event.ID { // or it has become an alarm
-			if t = (times{opened: l.At}); l.Event.Actor != "" {
+		if i.reopens(l) || len(i.Waves) > 0 && i.Waves[0].Event == l.Event.ID && i.isCorrection(l.Event.ID) { // or it has become an alarm
+			if t = (times{opened: l.At}); l.Event.Kind != KindConcluded {
 				t.answered = l.At
 			}
 		}

@@ -19,7 +19,7 @@ type Corrected struct {
 	Card   *Card   `cbor:"7,keyasint,omitempty" json:"card,omitempty" readOnly:"true"`
 	Sealed bool    `cbor:"8,keyasint,omitempty" json:"sealed,omitempty" readOnly:"true"` // the category was sealed where the event was made
 
-	// A post or centre signs these by itself, from FormatFacts on; see conclusion.go. Such a correction may also raise the grade alone.
+	// KindConcluded has these: a post or centre follows an answer, see conclusion.go. It may also raise the grade alone.
 	Upon *Hash `cbor:"9,keyasint,omitempty" json:"upon,omitempty" readOnly:"true" doc:"the answer that a station has followed"`
 	Hurt bool  `cbor:"10,keyasint,omitempty" json:"hurt,omitempty" readOnly:"true" doc:"somebody is hurt"`
 }
@@ -32,8 +32,13 @@ type Correction struct {
 	Sealed   bool
 }
 
-// Kind names the body's kind.
-func (*Corrected) Kind() Kind { return KindCorrected }
+// Kind names the body's kind. An older program passes over a kind that it does not know, but stops at such a field.
+func (b *Corrected) Kind() Kind {
+	if b != nil && b.Upon != nil {
+		return KindConcluded
+	}
+	return KindCorrected
+}
 
 func (b *Corrected) check(p *problems) {
 	p.bad(b.Category == "" && b.Place == nil && !b.raisesGrade(), "give category, place or both")

@@ -74,7 +74,7 @@ const (
 	FormatGrids = 15
 	// FormatWarnings introduced warnings to chosen villages.
 	FormatWarnings = 15
-	// FormatFacts introduced Template.Raises, and the corrections that a post or centre signs upon an answer.
+	// FormatFacts introduced Template.Raises, and KindConcluded.
 	FormatFacts = 16
 
 	// FormatCurrent is the version that this program announces. Versions up to 15 are released, and nothing is added to them.

@@ -154,7 +154,7 @@ func (i *Incident) waveRef(wave int) *Ref {
 			if w.Event == i.First {
 				kind = KindRaised
 			} else if i.isCorrection(w.Event) {
-				kind = KindCorrected
+				kind = i.Line(w.Event).Event.Kind
 			}
 			return &Ref{Event: w.Event, By: w.By, At: w.At, Kind: kind}
 		}

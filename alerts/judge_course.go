@@ -55,7 +55,7 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 	case *StreetFound, *VillageFound:
 		return i.judgeFound(e, by)
 	case *Corrected:
-		if (e.Actor == "") != (b.Upon != nil) || b.Upon != nil && !mayConclude(r, i, b, partial) {
+		if b.Upon != nil && (e.Actor != "" || !mayConclude(r, i, b, partial)) {
 			return Verdict{Code: Forbidden}
 		}
 		return r.judgeCorrected(i, b, partial)

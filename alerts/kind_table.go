@@ -107,6 +107,8 @@ var kindTable = []kindRow{
 	incidentKind(KindClue, func() incidentBody { return new(Clue) }, traits{}),
 	incidentKind(KindCardUpdated, func() incidentBody { return new(CardUpdated) }, traits{field: FieldCard, when: whileOpen}),
 	incidentKind(KindCorrected, func() incidentBody { return new(Corrected) }, traits{field: FieldReport, when: whileOpen, countywide: true, format: FormatCorrection}),
+	incidentKind(KindConcluded, func() incidentBody { return &Corrected{Upon: new(Hash)} },
+		traits{field: FieldReport, when: whileOpen, maker: onlyTrusted, countywide: true, format: FormatFacts}),
 	incidentKind(KindAssigned, func() incidentBody { return new(Assigned) }, traits{field: FieldAssignment, when: whileOpen}),
 	incidentKind(KindNote, func() incidentBody { return new(Note) }, traits{}),
 	incidentKind(KindCancelRequested, func() incidentBody { return new(CancelRequested) }, traits{when: whileOpen}),

@@ -23,6 +23,7 @@ const (
 	KindClue             Kind = "clue"
 	KindCardUpdated      Kind = "card_updated"
 	KindCorrected        Kind = "corrected"
+	KindConcluded        Kind = "concluded"
 	KindAssigned         Kind = "assigned"
 	KindNote             Kind = "note"
 	KindEscalated        Kind = "escalated"    // too few responders; made automatically

@@ -53,7 +53,7 @@ func appendTextFields(out []TextField, t reflect.Type, name string) []TextField 
 // that name them.
 var heldLike = map[Kind]Kind{
 	KindPublished: KindFeedback,
-	KindCorrected: KindRaised, KindLastSeen: KindRaised, KindMeetingSet: KindRaised, KindAnnounced: KindCardUpdated, KindReportedBack: KindClue,
+	KindCorrected: KindRaised, KindConcluded: KindRaised, KindLastSeen: KindRaised, KindMeetingSet: KindRaised, KindAnnounced: KindCardUpdated, KindReportedBack: KindClue,
 	KindReopenAsked: KindReopened, KindReopenDeclined: KindReopened,
 	KindMessaged: KindNote,
 }

@@ -129,7 +129,7 @@ func (i *Incident) mayName(by StationKind) int {
 		moved = lastCorrection(i.Log)
 	}
 	for _, w := range i.Waves {
-		past := w.Past || len(w.To) > 0 && moved.Event.Kind != "" && moved.Event.Actor == "" && i.after(moved.Event.ID, w.Event)
+		past := w.Past || len(w.To) > 0 && moved.Event.Kind == KindConcluded && i.after(moved.Event.ID, w.Event)
 		if w.By == "" && !(past && by.Trusted()) {
 			left -= len(w.To)
 		}

@@ -304,7 +304,7 @@ func isMilestone(i *alerts.Incident, e alerts.Event) bool {
 	if i.MergedInto != "" && slices.Contains([]alerts.Kind{alerts.KindCheckedIn, alerts.KindConfirmed, alerts.KindWave}, e.Kind) {
 		return true
 	}
-	return e.ID == i.First || i.Ended != nil && e.ID == i.Ended.Event || e.Kind == alerts.KindTransferred || e.Kind == alerts.KindCorrected
+	return e.ID == i.First || i.Ended != nil && e.ID == i.Ended.Event || e.Kind == alerts.KindTransferred || alerts.FieldOf(e.Kind) == alerts.FieldReport
 }
 
 // keepAlarm copies an open alarm into the pending set before its cell's record is closed here, with what is known to be

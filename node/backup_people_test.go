@@ -14,6 +14,7 @@ import (
 	"hivemesh/configs"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/host/config"
 )
 
 const erasedName = "龘要抹去"
@@ -137,7 +138,7 @@ func restoreBesideAnOlderStation(m *mesh, gone bool) {
 	if status, out := m.do(post, "disp-li", second, map[string]any{"kind": "merged", "into": first}); status != http.StatusAccepted {
 		t.Fatalf("merge: %d %v", status, out)
 	}
-	if status, out := m.setRules(post, "admin-yu", edited(t, configs.Rules, "    sealed: true\n", "")); status != http.StatusAccepted {
+	if status, out := m.setRules(post, "admin-yu", edited(t, config.ForLastRelease(configs.Rules), "    sealed: true\n", "")); status != http.StatusAccepted {
 		t.Fatalf("rules: %d %v", status, out)
 	}
 	time.Sleep(time.Minute)

@@ -65,7 +65,7 @@ func (r kioskReport) shows(want map[string]string) {
 // signed returns the verdicts on the corrections that stations have made by themselves.
 func (r kioskReport) signed() (out []alerts.Code) {
 	for _, e := range r.entries(r.nodes[post], r.nodes[post].identity.Cell) {
-		if string(e.Event.Incident) == r.id && e.Event.Kind == alerts.KindCorrected && e.Event.Actor == "" {
+		if string(e.Event.Incident) == r.id && e.Event.Kind == alerts.KindConcluded {
 			out = append(out, e.Verdict.Code)
 		}
 	}
@@ -83,6 +83,7 @@ var inNanshi = []float64{116.51045, 39.33712}
 
 func TestAnAccidentFollowsWhatIsToldLater(t *testing.T) {
 	inSmallCounty(t, votersAndBox, func(m *mesh) {
+		m.screen("disp-li", post, nil) // stations say who is connected only while a desk looks
 		officer, neighbour := m.screen("officer-wang", post, nil), m.screen("vol-guo", zhangyong, inNanshi)
 		r := m.atKiosk(map[string]any{"category": "traffic"})
 		for _, who := range []string{"vol-gao", "grid-zhou"} {
@@ -192,7 +193,7 @@ func TestABoxThatIsCutOffRingsByTheAnswerAndSignsNothing(t *testing.T) {
 		}
 		time.Sleep(2 * time.Minute)
 		for _, e := range m.nodes[xinzhuang].peer.PendingOf(accident.at(xinzhuang).Cell) {
-			if e.Kind == alerts.KindCorrected {
+			if e.Kind == alerts.KindConcluded {
 				t.Errorf("the box has signed %+v", e.Body)
 			}
 		}

@@ -108,6 +108,8 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"published":    "words answer code", // bulletin_test.go follows its words
 	"street_found": "street name", "village_found": "name",
 
+	"concluded": "category place reason card", // of the rules and the territory, and held like those of corrected
+
 	"found_reported": "", "end_withdrawn": "", "end_declined": "", "call_waived": "",
 
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "", "maintenance_asked": "modem loudspeaker",

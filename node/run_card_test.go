@@ -23,12 +23,11 @@ func (m *mesh) villagersAnswer(in alerts.IncidentID) {
 func TestTheRunCardRingsALockedPhoneOutsideTheRing(t *testing.T) {
 	longTier(t)
 	for category, c := range map[string]struct {
-		who       alerts.PersonID
-		home      string
-		escalates bool
+		who  alerts.PersonID
+		home string
 	}{
-		"abduction": {"officer-wang", post, true},
-		"missing":   {"officer-ma", caojiawu, false}, // grade 2; he has a dog
+		"abduction": {"officer-wang", post},
+		"missing":   {"officer-ma", caojiawu}, // grade 2; he has a dog
 	} {
 		t.Run(category, func(t *testing.T) {
 			inPockets(t, LinksLAN, Notifiers{}, func(p *pockets) {
@@ -41,7 +40,7 @@ func TestTheRunCardRingsALockedPhoneOutsideTheRing(t *testing.T) {
 				p.picksUp(phone, "辛屯")
 				time.Sleep(6 * time.Minute)
 				i, _ := p.nodes[post].Incident(in)
-				if i.LatestRingWave() != 1 || len(i.Escalations) > 0 != c.escalates {
+				if i.LatestRingWave() != 1 || len(i.Escalations) == 0 { // no police have answered
 					t.Errorf("ring of wave %d, escalations %+v", i.LatestRingWave(), i.Escalations)
 				}
 				for number := 2; number <= 3; number++ { // as a program counts that knows nothing of those calls

@@ -36,7 +36,7 @@ func TestBesideTheFirstRelease(t *testing.T) {
 }
 
 // A county that is founded today has keys in its rules with which the latest release does not start. A box with that program
-// joins all the same, and one with today's gets the whole file.
+// joins all the same and follows the record, and one with today's gets the whole file.
 func TestABoxOfTheLatestReleaseJoinsANewCounty(t *testing.T) {
 	port, root := freePorts(t), t.TempDir()
 	programs := map[string]string{"hancun-post": os.Args[0], "zhangyong": os.Args[0], "xinzhuang": buildReleased(t, latestRelease)}
@@ -65,6 +65,9 @@ func TestABoxOfTheLatestReleaseJoinsANewCounty(t *testing.T) {
 		s.stations[name], s.program = cfg, programs[name]
 		s.start(name)
 		until(t, 30*time.Second, name+" serves", func() bool { return answers(s.url(name) + "/readyz") })
+		if k == 1 {
+			followAnAnswer(s)
+		}
 	}
 	if text, err := os.ReadFile(filepath.Join(root, "zhangyong", "rules.yaml")); err != nil || !bytes.Equal(text, configs.Rules) {
 		t.Errorf("a box with today's program has other rules than its county (%v)", err)
@@ -77,6 +80,23 @@ func TestABoxOfTheLatestReleaseJoinsANewCounty(t *testing.T) {
 	for name := range s.stations {
 		s.recordedOnce(name, map[string]time.Time{string(taken.Incident): time.Now()})
 	}
+}
+
+// followAnAnswer leaves an event of format 16 in the record.
+func followAnAnswer(s *separate) {
+	post, desk := s.url("hancun-post"), s.signIn("hancun-post", map[string]any{"person": "disp-li"})
+	var taken api.Submitted
+	s.ask("POST", post+"/v1/alerts", desk, map[string]any{"category": "traffic", "place": map[string]any{"grid": "xinzhuang"}}, &taken)
+	incident := post + "/v1/incidents/" + string(taken.Incident)
+	s.ask("POST", incident+"/events", desk, map[string]any{"kind": "described", "answers": map[string]string{"hurt": "yes"}}, &taken)
+	until(s.t, 30*time.Second, "the injury has raised the grade", func() bool {
+		var shown struct {
+			Grade       int
+			Provisional bool
+		}
+		s.ask("GET", incident, desk, nil, &shown)
+		return shown.Grade == 1 && !shown.Provisional
+	})
 }
 
 // buildReleased builds a released program from the repository's history.
