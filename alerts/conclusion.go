@@ -68,7 +68,12 @@ func WithFacts(r *Rules, i *Incident, places Places) *Incident {
 }
 
 // answerTo returns the answer of a report, which is i or was merged into it, and the line that gave it; nil: there is none here.
+// An injury counts under whichever category it was told.
 func answerTo(i, report *Incident, question string) (string, *Line) {
+	if told, is := hurt(i); is && question == askHurt {
+		_, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == told })
+		return answerYes, l
+	}
 	if d, ok := i.Facts.described[question]; ok {
 		_, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == d.event })
 		return d.answer, l
