@@ -13,7 +13,7 @@ var tooFar = []string{"far", "too_far"}
 
 // withoutLapsed returns i without the marks whose reason has gone, or i itself if it has none.
 func withoutLapsed(i *Incident) *Incident {
-	if len(i.Waves) == 0 || i.Status == StatusMerged {
+	if len(i.Waves)+len(i.MergedIncidents) == 0 || i.Status == StatusMerged {
 		return i
 	}
 	n, shared := i, true
@@ -24,7 +24,11 @@ func withoutLapsed(i *Incident) *Incident {
 		}
 		return n
 	}
-	if end := lastRecall(i); end != nil {
+	for _, report := range append([]*Incident{i}, i.MergedIncidents...) {
+		end := lastRecall(report)
+		if end == nil {
+			continue
+		}
 		for _, who := range recalled(i, end) {
 			own().Answers[who] = Answer{Step: KindReleased, Reason: ReasonOver, At: end.At, Event: end.Event.ID, Provisional: end.Provisional}
 		}
@@ -32,9 +36,11 @@ func withoutLapsed(i *Incident) *Incident {
 	if !i.AlarmOpen() {
 		return n
 	}
-	for who, a := range i.Answers {
-		if declinedAnotherPlace(i, a) {
+	for who, a := range n.Answers {
+		if declinedAnotherPlace(i, a) || a.SentHome() && !continuesFor(n, who) {
+			over := !n.Expects(who)
 			delete(own().Answers, who)
+			n.Assigned = slices.DeleteFunc(slices.Clone(n.Assigned), func(s Assignment) bool { return over && s.Person == who })
 			n.Facts.askedAnew = cloned(n.Facts.askedAnew)
 			n.Facts.askedAnew[who] = a.At
 		}
@@ -47,6 +53,11 @@ func withoutLapsed(i *Incident) *Incident {
 
 // SentHome reports whether the person was on his way, or had been sent, when the alarm ended.
 func (a Answer) SentHome() bool { return a.Step == KindReleased && a.Reason == ReasonOver }
+
+// continuesFor reports whether a wave stands that tells somebody who was sent home that the alarm goes on.
+func continuesFor(i *Incident, who PersonID) bool {
+	return slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Continues && !w.Past && i.calledSince(&w, who) })
+}
 
 // lastRecall returns the latest line that ended the alarm and left the incident open, or nil.
 func lastRecall(i *Incident) *Line {
@@ -79,10 +90,14 @@ func recalled(i *Incident, end *Line) (out []PersonID) {
 	return out
 }
 
-// endedAfter reports whether an end came after an event of i, or of an incident merged into it.
+// endedAfter reports whether an end came after an event, in the same report or in one that was merged with it by then.
 func endedAfter(i *Incident, end *Line, event Hash) bool {
-	_, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == event })
-	return end != nil && l != nil && comesAfter(i, end, l)
+	if end == nil {
+		return false
+	}
+	in, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == event })
+	ended, _ := i.lineWhere(func(l *Line) bool { return l.Event.ID == end.Event.ID })
+	return l != nil && comesAfter(ended, end, l) && (in == ended || i.oneWhen(in, ended, refOf(*end)))
 }
 
 // declinedAnotherPlace reports whether somebody declined because of the distance, and the place has moved since. A telephone's
