@@ -163,8 +163,10 @@ func forTheDesk(r *Rules, i *Incident) []Conclusion {
 	return nil
 }
 
+const answerNo = "no"
+
 // hurt reports whether the latest answer of any of an incident's reports says that somebody is hurt, and returns its event. That
-// holds under another category too, and after the public answers were deleted.
+// holds under another category too, and after the public answers were deleted. Only a no takes it back.
 func hurt(i *Incident) (told Hash, is bool) {
 	if i.Description != nil && i.Description.Answers[askHurt] == answerYes {
 		return i.Facts.described[askHurt].event, true
@@ -183,7 +185,7 @@ func hurt(i *Incident) (told Hash, is bool) {
 					by, told = askHurt, *b.Upon
 				}
 			case *Asked:
-				if b.Answers[by] != "" || b.Answers[askHurt] != "" && b.Answers[askHurt] != answerUnknown {
+				if b.Answers[by] == answerNo || b.Answers[askHurt] == answerNo {
 					by = ""
 				}
 				if q := saysHurt(b.Answers); q != "" {
