@@ -28,7 +28,13 @@ const usualInstructions = "按规则归口办理，请接单并答复结果"
 // an answer has changed, and only while nobody deals with it: what a department hands back is for people to place.
 func (r *Rules) dueReferral(i *Incident) *Referred {
 	due := r.routeOf(i)
-	if due == nil || !i.unplaced() || !r.tellsDepartment(i) {
+	if due == nil || !i.routine() || i.Level != "" || i.taken() || !r.tellsDepartment(i) {
+		return nil
+	}
+	if withdrawnInMerge(i) {
+		return due
+	}
+	if !i.unplaced() {
 		return nil
 	}
 	for k := range i.Referrals {
@@ -36,19 +42,36 @@ func (r *Rules) dueReferral(i *Incident) *Referred {
 		if o.current() || i.correctionAfter(o) == nil {
 			return nil
 		}
-		if o.Department == due.Department && !i.withdrawn(o) {
+		if o.Department == due.Department && (o.Ref.By != "" || o.ReplyRef == nil || o.ReplyRef.Kind != KindRelieved) {
 			return nil // it has handed the incident back before
 		}
 	}
 	return due
 }
 
-// unplaced reports whether neither people nor the rules have decided who deals with the incident in its present category.
-func (i *Incident) unplaced() bool {
-	if !i.routine() || i.AboutSilence() || i.Level != "" {
+// withdrawnInMerge reports whether the incident lost its department to what was said of another, and is on its own again.
+func withdrawnInMerge(i *Incident) bool {
+	if i.Status.Closed() || slices.ContainsFunc(i.Referrals, func(o Referral) bool { return o.current() }) {
 		return false
 	}
-	if i.Status.rank() >= StatusDispatched.rank() || i.taken() {
+	merged := false
+	for k := range slices.Backward(i.Log) {
+		switch l := &i.Log[k]; {
+		case l.Event.Kind == KindReferred: // a refused one is not made again
+			return false
+		case !l.Verdict.Accepted():
+		case l.Event.Kind == KindUnmerged, l.Event.Kind == KindMerged:
+			merged = l.Event.Kind == KindUnmerged
+		case reliefOfWork(l) != nil:
+			return merged && reliefOfWork(l).Department != ""
+		}
+	}
+	return false
+}
+
+// unplaced reports whether neither people nor the rules have decided who deals with the incident in its present category.
+func (i *Incident) unplaced() bool {
+	if i.AboutSilence() || i.Status.rank() >= StatusDispatched.rank() {
 		return false
 	}
 	for k := range slices.Backward(i.Log) {
@@ -71,7 +94,7 @@ func revises(l *Line) bool {
 }
 
 // correctionAfter returns the first correction of the category or the answers that followed a referral, or nil. For the referral of
-// a merged incident, a correction of the remaining one counts from the merge on.
+// a merged incident, a correction of the remaining one counts from the merge on, and so does an answer in the same category.
 func (i *Incident) correctionAfter(o *Referral) *Ref {
 	in := i
 	for _, m := range i.MergedIncidents {
@@ -85,7 +108,9 @@ func (i *Incident) correctionAfter(o *Referral) *Ref {
 		}
 	}
 	for k := range i.Log {
-		if l := &i.Log[k]; in != i && revises(l) && i.afterMerge(refOf(*l), in) {
+		l := &i.Log[k]
+		concerns := l.Event.Kind != KindAsked || in.Raised.Category == i.Raised.Category
+		if in != i && concerns && revises(l) && i.afterMerge(refOf(*l), in) {
 			return new(refOf(*l))
 		}
 	}
