@@ -33,6 +33,12 @@ func withoutLapsed(i *Incident) *Incident {
 			own().Answers[who] = Answer{Step: KindReleased, Reason: ReasonOver, At: end.At, Event: end.Event.ID, Provisional: end.Provisional}
 		}
 	}
+	for _, s := range i.Assigned { // the answer that is shown may be of another report, and say nothing of the assignment
+		if len(i.MergedIncidents) > 0 && n.Expects(s.Person) && !n.Answers[s.Person].Coming() && assignmentOver(i, s) {
+			left := slices.DeleteFunc(slices.Clone(n.Assigned), func(o Assignment) bool { return o.Event == s.Event })
+			own().Assigned = left
+		}
+	}
 	if !i.AlarmOpen() {
 		return n
 	}
@@ -53,6 +59,15 @@ func withoutLapsed(i *Incident) *Incident {
 
 // SentHome reports whether the person was on his way, or had been sent, when the alarm ended.
 func (a Answer) SentHome() bool { return a.Step == KindReleased && a.Reason == ReasonOver }
+
+// assignmentOver reports whether, in the report that has an assignment, its person has withdrawn or was sent home since.
+func assignmentOver(i *Incident, s Assignment) bool {
+	in, _ := i.lineWhere(func(l *Line) bool { return l.Event.ID == s.Event })
+	return in != nil && (endedAfter(i, lastRecall(in), s.Event) || in.HasLine(func(l *Line) bool {
+		b, answers := l.Event.Body.(*Responded)
+		return answers && l.Event.Actor == s.Person && l.Verdict.Accepted() && !(Answer{Step: b.Step}).Coming() && in.after(l.Event.ID, s.Event)
+	}))
+}
 
 // continuesFor reports whether a wave stands that tells somebody who was sent home that the alarm goes on.
 func continuesFor(i *Incident, who PersonID) bool {
