@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/county/places"
 )
 
 const (
@@ -52,6 +53,7 @@ type county struct {
 	words    []word
 	views    [slots]*alerts.Incident // as screens show them after the last step; nil: not raised, or archived
 	accepted map[alerts.Kind]int
+	relieved func(alerts.Event) // learns whom a station takes off an incident; may be nil
 }
 
 // report is what the test knows of an incident without asking the rules.
@@ -68,6 +70,7 @@ type report struct {
 	departments        map[alerts.Role]bool
 	mediator           alerts.PersonID // was asked to join
 	wasClosed          bool            // now, or before it was opened again
+	injuryKept         bool            // the record says that somebody is hurt, and not only a public answer
 	regraded           bool            // after something was merged into it
 }
 
@@ -130,6 +133,15 @@ func territoryOf(township map[string]string) *alerts.Territory {
 	return t.Indexed()
 }
 
+func (c *county) Territory() *alerts.Territory { return c.territory }
+
+func (*county) Listed() (out []alerts.ListedStation) {
+	for _, id := range villages[:2] {
+		out = append(out, alerts.ListedStation{ID: alerts.StationID(id), Name: id, Kind: alerts.Village, Place: new(points[id])})
+	}
+	return out
+}
+
 // subject returns a person as a station knows him now. The public side uses its village's box, all others the post.
 func (c *county) subject(id alerts.PersonID) alerts.Subject {
 	grants := c.rules.Effective(c.grants[id])
@@ -190,12 +202,13 @@ func (c *county) look() {
 		for _, k := range c.mergedInto(slot) {
 			merged = append(merged, c.folded(c.reports[k].id))
 		}
-		c.views[slot] = c.rules.WithAttachments(c.folded(r.id).WithMerged(merged), func(h alerts.Hash) *alerts.Attachment {
+		whole := c.rules.WithAttachments(c.folded(r.id).WithMerged(merged), func(h alerts.Hash) *alerts.Attachment {
 			if a := c.attachments[h]; !c.states[cells[0]].Directory().IsErased(a.Incident, h) {
 				return a
 			}
 			return &alerts.Attachment{Erased: true}
 		})
+		c.views[slot] = alerts.WithFacts(c.rules, whole, places.Of(c))
 		r.wasClosed = r.wasClosed || c.views[slot].Status.Closed() && c.views[slot].MergedInto == ""
 	}
 }
@@ -207,6 +220,10 @@ func (c *county) nextHash() alerts.Hash {
 
 // add records an event of an incident by somebody who has seen all of it. Nobody: a post's station.
 func (c *county) add(id alerts.IncidentID, by alerts.PersonID, b alerts.Body) alerts.Verdict {
+	if a := alerts.AttachmentOf(id, b); a != nil {
+		h := c.nextHash()
+		c.attachments[h], b = a, &alerts.Attached{AttachedKind: b.Kind(), SHA256: h}
+	}
 	e, category := alerts.Event{Cell: cells[0], Incident: id, Actor: by, Kind: b.Kind(), Body: b}, ""
 	if i := c.folded(id); i != nil {
 		e.Cell, e.Prev, e.Saw, category = i.Cell, i.Heads, i.Latest[alerts.FieldOf(e.Kind)].Event, i.Raised.Category
@@ -264,7 +281,9 @@ func (c *county) settle() error {
 				continue
 			}
 			if due := c.rules.Reliefs(i, staff, c.now); len(due) > 0 {
-				c.record(due[0])
+				c.relieve(due[0])
+			} else if e, due := alerts.DueCorrection(c.rules, i); due {
+				c.follow(c.reports[slot], e)
 			} else if w, due := c.dueRunCardCall(slot); due {
 				c.add(i.ID, "", w)
 			} else if b, due := c.rules.DueCourseEvent(i, c.now); due {
@@ -278,6 +297,30 @@ func (c *county) settle() error {
 		}
 	}
 	return fmt.Errorf("the stations never come to rest")
+}
+
+func (c *county) relieve(e alerts.Event) {
+	if c.record(e).Accepted() && c.relieved != nil {
+		c.relieved(e)
+	}
+}
+
+// follow records the correction that a post signs upon an answer.
+func (c *county) follow(r *report, e alerts.Event) {
+	if !c.record(e).Accepted() {
+		return
+	}
+	b := e.Body.(*alerts.Corrected)
+	r.injuryKept = r.injuryKept || b.Hurt
+	if b.Category != "" {
+		c.noteCategory(r, b.Category)
+	}
+}
+
+func (c *county) noteCategory(r *report, category string) {
+	r.corrected = c.now
+	r.former, r.category, r.version = append(r.former, r.category), category, c.rules.Version
+	r.sealed = r.sealed || c.rules.Categories[category].Sealed
 }
 
 // addDue records a station's own decision, and notes the department that learns of the incident by it.

@@ -23,21 +23,30 @@ const (
 	maxFailures      = 5 // that are cut down and printed
 )
 
-func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
+// shippedWith returns the shipped rules, which refer nothing to a department, with these routes by category.
+func shippedWith(t *testing.T, routes map[string][]alerts.Route) *alerts.Rules {
 	var shipped alerts.Rules
 	if err := textfile.YAML(configs.Rules, &shipped); err != nil {
 		t.Fatal(err)
 	}
-	routes := shipped.Categories["service"]
-	routes.Refers = []alerts.Route{{To: "power"}}
-	shipped.Categories["service"] = routes
+	for id, rows := range routes {
+		c := shipped.Categories[id]
+		c.Refers = rows
+		shipped.Categories[id] = c
+	}
+	return &shipped
+}
+
+func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
+	shipped := shippedWith(t, map[string][]alerts.Route{"service": {{To: "power"}}})
+	fresh := func() player { return newCounty(shipped) }
 	n := *seeds
 	if testing.Short() {
 		n = min(n, 30)
 	}
 	accepted, failures := map[alerts.Kind]int{}, 0
 	for seed := *firstSeed; seed < *firstSeed+n && failures < maxFailures; seed++ {
-		c, rng := newCounty(&shipped), rand.New(rand.NewPCG(seed, 0))
+		c, rng := newCounty(shipped), rand.New(rand.NewPCG(seed, 0))
 		var steps []step
 		length := stepsPerSequence - int(seed%4)*5 // so that the next shift finds incidents at every stage
 		for k := range length + 1 {
@@ -47,7 +56,7 @@ func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
 			}
 			steps = append(steps, next)
 			if _, err := c.play(steps[len(steps)-1]); err != nil {
-				story, err := replay(&shipped, shrink(&shipped, steps, err))
+				story, err := replay(fresh, shrink(fresh, steps, err))
 				t.Errorf("-seeds 1 -seed %d: %v\n\t%s", seed, err, strings.Join(story, "\n\t"))
 				failures++
 				break
@@ -133,9 +142,14 @@ func (c *county) nextStep(rng *rand.Rand) step {
 	return s
 }
 
+// player plays a step, and returns what it was and the promise that it broke.
+type player interface {
+	play(step) (string, error)
+}
+
 // replay plays steps in a new county, up to the first that breaks a promise.
-func replay(shipped *alerts.Rules, steps []step) (story []string, err error) {
-	c := newCounty(shipped)
+func replay(fresh func() player, steps []step) (story []string, err error) {
+	c := fresh()
 	for _, s := range steps {
 		var told string
 		told, err = c.play(s)
@@ -147,11 +161,11 @@ func replay(shipped *alerts.Rules, steps []step) (story []string, err error) {
 }
 
 // shrink leaves out steps for as long as the rest breaks the same promise.
-func shrink(shipped *alerts.Rules, steps []step, broken error) []step {
+func shrink(fresh func() player, steps []step, broken error) []step {
 	promise, _, _ := strings.Cut(broken.Error(), ":")
 	for k := len(steps) - 1; k >= 0; k-- {
 		fewer := slices.Delete(slices.Clone(steps), k, k+1)
-		if story, err := replay(shipped, fewer); err != nil && strings.HasPrefix(err.Error(), promise) {
+		if story, err := replay(fresh, fewer); err != nil && strings.HasPrefix(err.Error(), promise) {
 			steps, k = fewer[:len(story)], len(story)
 		}
 	}

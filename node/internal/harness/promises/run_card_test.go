@@ -13,11 +13,17 @@ var skills = map[alerts.PersonID][]string{"volunteer": {"first_aid"}, "guard": {
 
 // candidates has everybody at home. The villages are further apart than a third ring, and the post serves the east.
 func (c *county) candidates(slot int) (out []alerts.Candidate) {
+	busy := alerts.BusyOnAlarms(slices.DeleteFunc(c.raised(), func(i *alerts.Incident) bool { return i == c.views[slot] }))
 	for _, who := range c.present() {
 		listener := alerts.Listener{Subject: who, At: new(points[string(who.Home)]), Skills: skills[who.Person], Duty: true}
-		out = append(out, alerts.Candidate{Listener: listener, Bell: true, OfPost: c.township[c.reports[slot].village] == "east"})
+		out = append(out, alerts.Candidate{Listener: listener, Bell: true, Busy: busy[who.Person], OfPost: c.township[c.reports[slot].village] == "east"})
 	}
 	return out
+}
+
+// raised returns the views that there are.
+func (c *county) raised() []*alerts.Incident {
+	return slices.DeleteFunc(slices.Clone(c.views[:]), func(i *alerts.Incident) bool { return i == nil })
 }
 
 func (c *county) dueRunCardCall(slot int) (*alerts.WaveCalled, bool) {

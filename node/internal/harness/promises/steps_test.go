@@ -319,9 +319,7 @@ func (p *play) act() error {
 			r.lay = append(r.lay, r.village)
 			break
 		}
-		r.corrected = p.now
-		r.former, r.category, r.version = append(r.former, r.category), b.Category, p.rules.Version
-		r.sealed = r.sealed || p.rules.Categories[b.Category].Sealed
+		p.noteCategory(r, b.Category)
 	case *alerts.Graded:
 		r.regraded = r.regraded || len(i.MergedIncidents) > 0
 	case *alerts.Asked:
@@ -380,6 +378,14 @@ func (p *play) changeRules() error {
 		edit("service", func(c *alerts.Category) { c.Refers = nil })
 	case "go back":
 		next.Categories, next.Roles = p.shipped.Categories, p.shipped.Roles
+	}
+	for id, c := range next.Categories { // an answer cannot lead to a category that is gone
+		c.Raises = slices.DeleteFunc(slices.Clone(c.Raises), func(row alerts.Raise) bool {
+			return row.Category != "" && len(next.Categories[row.Category].Rings) == 0
+		})
+		if len(c.Raises) < len(next.Categories[id].Raises) {
+			next.Categories[id] = c
+		}
 	}
 	if err := next.Check(); err != nil {
 		return fmt.Errorf("the test's rules are wrong: %w", err)
