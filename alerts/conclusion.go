@@ -15,6 +15,7 @@ import (
 // Facts is what a station has worked out of an incident's answers and marks.
 type Facts struct {
 	described   map[string]describedAnswer // the latest public answers here by question, also those that were taken back
+	injury      *injury                    // the run card asks for it with each candidate; nil: not worked out
 	conclusions []Conclusion
 	askedAnew   map[PersonID]time.Time // when they gave the answers that have lapsed
 }
@@ -54,17 +55,16 @@ func WithFacts(r *Rules, i *Incident, places Places) *Incident {
 	if i.Status.Closed() || i.Migrated != nil {
 		return i
 	}
+	told, is := hurt(i)
+	i = new(*i)
+	i.Facts.injury = &injury{told, is}
 	list := slices.Concat(raisedByAnswers(r, i), placedByAnswer(i, places), forTheDesk(r, i))
-	if len(list) == 0 {
-		return i
-	}
 	for k := range list {
 		c := &list[k]
 		c.signs = c.signs && !i.Held[c.Upon] && !signedUpon(i, c.Upon) && mayConclude(r, i, correctionFor(r, i, list[k:k+1]), false)
 	}
-	n := *i
-	n.Facts.conclusions = list
-	return &n
+	i.Facts.conclusions = list
+	return i
 }
 
 // answerTo returns the answer of a report, which is i or was merged into it, and the line that gave it; nil: there is none here.
@@ -161,58 +161,6 @@ func forTheDesk(r *Rules, i *Incident) []Conclusion {
 		return []Conclusion{{Upon: told, Of: i.Raised.Category, Ambulance: true}}
 	}
 	return nil
-}
-
-const answerNo = "no"
-
-// hurt reports whether the latest answer of any of an incident's reports says that somebody is hurt, and returns its event. That
-// holds under another category too, and after the public answers were deleted. Only a no takes it back.
-func hurt(i *Incident) (told Hash, is bool) {
-	if i.Description != nil && i.Description.Answers[askHurt] == answerYes {
-		return i.Facts.described[askHurt].event, true
-	}
-	_, denied := i.Facts.described[askHurt]
-	for _, report := range append([]*Incident{i}, i.MergedIncidents...) {
-		by := "" // the question whose answer says so
-		for k := range report.Log {
-			l := &report.Log[k]
-			if !l.Verdict.Accepted() {
-				continue
-			}
-			switch b := l.Event.Body.(type) {
-			case *Corrected:
-				if b.Hurt && by == "" && !denied {
-					by, told = askHurt, *b.Upon
-				}
-			case *Asked:
-				if b.Answers[by] == answerNo || b.Answers[askHurt] == answerNo {
-					by = ""
-				}
-				if q := saysHurt(b.Answers); q != "" {
-					by, told = q, l.Event.ID
-				}
-			}
-		}
-		if by != "" {
-			return told, true
-		}
-	}
-	return Hash{}, false
-}
-
-// saysHurt returns the first question whose answer says that somebody is hurt, or "".
-func saysHurt(answers map[string]string) (first string) {
-	for q, a := range answers {
-		if (a == askHurt || q == askHurt && a == answerYes) && (first == "" || q < first) {
-			first = q
-		}
-	}
-	return first
-}
-
-// Dangerous reports whether an answer says that it is still dangerous at the place of an open alarm.
-func Dangerous(i *Incident) bool {
-	return i.AlarmOpen() && (i.GuidedAnswers[askDanger] == answerYes || i.Description != nil && i.Description.Answers[askDanger] == answerYes)
 }
 
 // comesAfter reports whether line a came after line b. Either may be of a merged incident.

@@ -138,13 +138,13 @@ func declinedAnotherPlace(i *Incident, a Answer) bool {
 // changed since, more was learnt of it, or somebody dropped out. A leader before FormatFacts refuses the desk's second word,
 // which counts all the same.
 func ackStands(i *Incident) bool {
-	var ack *Line
+	ack := -1
 	for k := range i.Log {
 		if l := &i.Log[k]; l.Event.Kind == KindAcknowledged && (l.Verdict.Accepted() || l.Verdict.Code == Stands) {
-			ack = l
+			ack = k
 		}
 	}
-	if ack == nil {
+	if ack < 0 {
 		return true
 	}
 	for _, report := range append([]*Incident{i}, i.MergedIncidents...) {
@@ -166,7 +166,7 @@ func ackStands(i *Incident) bool {
 				comes := Answer{Step: b.Step}.Coming()
 				news, coming[l.Event.Actor] = coming[l.Event.Actor] && !comes && b.Reason != ReasonEnough, comes
 			}
-			if news && comesAfter(i, l, ack) {
+			if news && (report == i && k > ack || report != i && l.At.After(i.Log[ack].At)) {
 				return false
 			}
 		}

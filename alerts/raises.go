@@ -30,6 +30,7 @@ const (
 	askHurt   = "hurt" // also the id of a choice of any other question
 	askDanger = "danger"
 	answerYes = "yes"
+	answerNo  = "no"
 )
 
 // raisesOf returns the rows of a category, and whether they are the county's own.

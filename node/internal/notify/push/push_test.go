@@ -239,6 +239,29 @@ func TestWhatIsForThePoliceSaysOnlyThat(t *testing.T) {
 	})
 }
 
+func TestASummonsRingsAnewWhenItIsMoreUrgentOrHasComeNearer(t *testing.T) {
+	atThePost(t, func(p *post) {
+		const accident = "【蜂巢报警】附近发生交通事故"
+		in := p.Raise(alerts.Raised{Category: "traffic"})
+		first := p.shows(accident)[0]
+		p.desk(in, &alerts.Graded{Grade: alerts.Grade1})
+		again := p.shows(accident)[0]
+		if first.Priority != popsUp || again.Priority != ringsOn {
+			t.Errorf("priorities %d and %d", first.Priority, again.Priority)
+		}
+		p.shows()
+
+		p.press(again.Actions[1], http.StatusNoContent)
+		p.shows(accident + "（辛屯村） 已记下您去不了")
+		i, _ := p.View.Shown(in)
+		p.desk(in, &alerts.Corrected{Place: &alerts.Place{Point: &alerts.Point{Lon: i.Raised.Place.Point.Lon + 0.005, Lat: i.Raised.Place.Point.Lat}}})
+		if m := p.shows(accident)[0]; m.Priority != ringsOn {
+			t.Errorf("after the move: %+v", m)
+		}
+		p.shows()
+	})
+}
+
 func TestACorrectionIsPushedAndTellsNoMoreThanIsAllowed(t *testing.T) {
 	atThePost(t, func(p *post) {
 		in := p.Raise(alerts.Raised{Category: "fire"})
