@@ -188,7 +188,7 @@ var changes = map[alerts.Kind]func(p *play) error{
 
 var (
 	// byStations are made by county.settle.
-	byStations = []alerts.Kind{alerts.KindRelieved, alerts.KindMigrated, alerts.KindMigrationAcked}
+	byStations = []alerts.Kind{alerts.KindConcluded, alerts.KindRelieved, alerts.KindMigrated, alerts.KindMigrationAcked}
 	// notPlayed change neither who may know of an incident nor who has it. The markers of package node follow their words.
 	notPlayed = []alerts.Kind{
 		alerts.KindReceipts, alerts.KindEscalated, alerts.KindTestHeard, alerts.KindDescribed, alerts.KindCallerGiven, alerts.KindIncidentRead,
