@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { violations } from './axe.js';
-import { edit, proposal } from './column.js';
+import { detail, edit, proposal } from './column.js';
 import { send } from './desk.js';
 import { raise } from './front.js';
 import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
@@ -53,12 +53,12 @@ inSmallCounty((seats) => {
 
     await correct({ place: '韩村集市' }, '已在路上的人会收到新地点');
     await confirm();
-    await lin.getByRole('alert').getByText(/调度台更正了这件事.*韩村集市.*离您/).waitFor();
+    await lin.getByRole('alert').getByText(/这件事有更正.*韩村集市.*离您/).waitFor();
     deliver();
     await until(async () => (await one(incident)).coming === 1);
     await Promise.all([shot(desk, 'correct-done'), shot(lin, 'correct-told')]);
     assert.equal((await one(incident)).place.grid, 'hancun');
-    await lin.getByRole('alert').filter({ hasText: '调度台更正了' }).getByRole('button').click();
+    await lin.getByRole('alert').filter({ hasText: '这件事有更正' }).getByRole('button').click();
     // The record gives a correction another time, which must not make it new. Here that would happen only by chance.
     const { corrected_at: time } = await one(incident);
     const later = new Date(Date.parse(time) + 5000).toISOString();
@@ -67,7 +67,7 @@ inSmallCounty((seats) => {
     await onDuty(lin);
     await lin.getByRole('button', { name: '返回' }).click();
     await lin.getByRole('button', { name: /韩村集市/ }).first().waitFor();
-    assert.equal(await lin.getByText('调度台更正了').count(), 0);
+    assert.equal(await lin.getByText('这件事有更正').count(), 0);
 
     await edit(desk, '类别、地点');
     await form().getByRole('button', { name: '地图上标' }).click();
@@ -79,7 +79,7 @@ inSmallCounty((seats) => {
     await confirm();
     await until(async () => (await one(incident)).place.lon < 116.515);
     assert.doesNotMatch((await one(incident)).place.words ?? '', /韩村集市/);
-    await lin.getByRole('alert').getByText(/调度台更正了这件事.*离您/).waitFor();
+    await lin.getByRole('alert').getByText(/这件事有更正.*离您/).waitFor();
     await li.post(`/v1/incidents/${incident}/events`, { kind: 'cancelled', reason: '测试完毕' });
   });
 
@@ -98,6 +98,49 @@ inSmallCounty((seats) => {
     await whom.getByRole('button', { name: '关闭' }).click();
     await act({ kind: 'cancelled', reason: '测试完毕' });
     await officer.context().close();
+  });
+
+  test('what a station may not change upon an answer is the desk’s next step, and phones are warned meanwhile', async () => {
+    const ren = await seats.county.as('villager-ren');
+    const step = detail(desk).getByRole('region', { name: '下一步' });
+    const touch = (name) => step.getByRole('button', { name }).click();
+    const kiosk = await seats.kiosk();
+    const { incident: ill } = await ren.post('/v1/alerts', { category: 'emergency', place: xinzhuang });
+    await ren.post(`/v1/incidents/${ill}/events`, { kind: 'described', answers: { where: '老槐树底下', danger: 'yes' } });
+    for (const page of [lin, kiosk]) {
+      await page.getByRole('alertdialog').getByText('现场还有危险，先别靠近').waitFor();
+      await page.getByRole('alertdialog').getByText('地点还不准，报警人说在：老槐树底下').waitFor();
+      await shot(page, 'cautions');
+    }
+    await lin.getByRole('button', { name: '我去' }).click();
+    await lin.getByRole('main').getByText('现场还有危险，先别靠近').waitFor();
+    await open(/有人病了伤了.*地点要您来定/);
+    await step.getByText('人在哪里：老槐树底下').waitFor();
+    await Promise.all([shot(desk, 'step-unplaced'), shot(lin, 'cautions-open')]);
+    await touch('地点没错');
+    await lin.getByText('地点还不准').waitFor({ state: 'detached' });
+    await ren.post(`/v1/incidents/${ill}/events`, { kind: 'described', answers: { where: '南石村' } });
+    await step.getByText('地点应改到南石村').waitFor();
+    await touch('就这样改');
+    await until(async () => (await one(ill)).place.grid === 'nanshi');
+    await li.post(`/v1/incidents/${ill}/events`, { kind: 'cancelled', reason: '测试完毕' });
+    await lin.getByRole('dialog').getByRole('button', { name: '知道了' }).click();
+    await kiosk.context().close();
+
+    // A dispatcher has set the grade, so that no station overrules her.
+    const { incident: quarrel } = await ren.post('/v1/alerts', { category: 'dispute', place: xinzhuang, answers: { blows: 'no', first: 'village' } });
+    await li.post(`/v1/incidents/${quarrel}/events`, { kind: 'graded', grade: 3 });
+    await ren.post(`/v1/incidents/${quarrel}/events`, { kind: 'asked', answers: { blows: 'hurt' } });
+    await desk.getByRole('alert').getByRole('button', { name: /按回答应改为“打架/ }).click();
+    await step.getByText(/家暴：有人受伤/).waitFor();
+    await shot(desk, 'step-category');
+    assert.deepEqual(await violations(desk), []);
+    await touch('就这样改');
+    await step.getByText('请打 120 救伤者').waitFor();
+    await shot(desk, 'step-ambulance');
+    await touch('已拨打 120');
+    await until(async () => (await one(quarrel)).called?.some((c) => c.service === '120'));
+    await li.post(`/v1/incidents/${quarrel}/events`, { kind: 'cancelled', reason: '测试完毕' });
   });
 
   test('a fire turns out to be violence at home: it leaves the phone and the kiosk, and stays sealed', async () => {

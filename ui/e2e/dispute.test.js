@@ -1,10 +1,13 @@
 // A dispute over a leak, from the phone call to the reporter's rating, handled by four people through the desk's own
-// forms.
+// forms; and quarrels that an answer makes something else.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { device } from './chromium.js';
 import { button, listAll, press, sayWhere } from './desk.js';
+import { choose as open } from './front.js';
 import { inCounty } from './incounty.js';
+import { receipt } from './receipt.js';
+import { narrow, onDuty } from './seats.js';
 import { shot } from './shots.js';
 
 const desk = { viewport: { width: 1440, height: 900 } };
@@ -98,5 +101,45 @@ inCounty(['hancun-post'], (here) => {
     assert.doesNotMatch(await detail(li).innerText(), /text:/, 'what people wrote is still there');
     await shot(li, 'dispatch-archived');
     assert.deepEqual(strangers, [], 'no other host was asked');
+    for (const page of [li, zhao, caller]) await page.context().close();
+  });
+
+  test('violence at home on the quarrel form is sealed, leaves nothing on the phone, and calls the police unless it is over', { timeout: 300_000 }, async () => {
+    const [li, wang, ren] = [await at(here, 'disp-li'), await device(here.browser, narrow, strangers), await device(here.browser, narrow, strangers)];
+    await here.county.enter(wang, 'hancun-post', '/patrol', 'officer-wang');
+    await Promise.all([onDuty(li), onDuty(wang), ren.goto(here.county.at('hancun-post', '/report#for=xinzhuang'))]);
+    const touch = (name) => ren.getByRole('button', { name, exact: true }).click();
+    const stored = () => ren.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));
+    async function report(when) {
+      await open(ren, 'dispute');
+      await touch('家里人打人');
+      await ren.getByRole('group', { name: '是正在发生吗？' }).waitFor();
+      if (when) await ren.getByRole('radio', { name: when }).check();
+      assert.equal(await ren.getByText('因为什么').count(), 0);
+      await shot(ren, 'home-form');
+      await touch('确认上报');
+      await receipt(ren).getByText('凭它问派出所，本站查不到').waitFor();
+      await receipt(ren).getByRole('link', { name: '110' }).waitFor();
+    }
+
+    await report('已经过去了');
+    await receipt(ren).getByText('现在没有叫民警上门').waitFor();
+    await shot(ren, 'home-over');
+    await li.getByRole('alert').getByRole('button', { name: /没有叫民警.*家庭暴力/ }).click();
+    await li.locator('html[data-tone=sighted]').waitFor();
+    await detail(li).getByRole('button', { name: '处置这件事' }).click();
+    await detail(li).getByText(/事情已经过去了/).waitFor();
+    await shot(li, 'home-over');
+    await press(li, '签收');
+    await detail(li).getByText(/事情已经过去了/).waitFor({ state: 'detached' });
+    assert.equal(await wang.getByRole('alertdialog').count(), 0);
+    await touch('回首页');
+
+    await report();
+    await wang.getByRole('alertdialog', { name: /家庭暴力/ }).waitFor();
+    await touch('回首页');
+    await ren.getByRole('group', { name: '出了什么事？' }).waitFor();
+    assert.equal(await ren.getByRole('list', { name: '我报过的' }).count(), 0);
+    assert.doesNotMatch(await stored(), /dispute|domestic_violence|blows/);
   });
 });

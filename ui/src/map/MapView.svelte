@@ -140,6 +140,7 @@
     people,
     me,
     meWords: say('map.me'),
+    movedWords: near ? '' : say('map.moved'),
     calledWords: (far) => say('map.called', { far: distanceWords(far) }),
     route: route !== undefined,
     line: line ?? [],

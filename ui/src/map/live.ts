@@ -18,6 +18,8 @@ export interface Live {
   meWords: string;
   /** The label of an alarm's ring. */
   calledWords: (metres: number) => string;
+  /** The label of the place from which an answer has moved the selected incident; empty: it is not drawn. */
+  movedWords: string;
   /** Draw the route from this person to the selected incident. */
   route: boolean;
   /** The route's roads; empty for a straight line. */
@@ -38,6 +40,7 @@ export function drawLive(c: CanvasRenderingContext2D, map: L.Map, l: Live, palet
     if (i.id !== l.selected) continue;
     if (i.chase) drawChase(c, map, i.chase, l.now, l.datum, palette, l.marks, labels);
     else called(c, map, i, l, palette, labels);
+    if (l.movedWords) moved(c, map, i, l, palette, labels);
   }
   if (l.route) route(c, map, l, palette);
   drawPeople(c, map, l.people, l.now, l.datum, palette, labels);
@@ -59,6 +62,21 @@ function called(c: CanvasRenderingContext2D, map: L.Map, i: Shown, l: Live, pale
   c.stroke();
   c.setLineDash([]);
   labels.add(l.calledWords(wave.ring), onCircle(p, r, map.getSize()));
+}
+
+function moved(c: CanvasRenderingContext2D, map: L.Map, i: Shown, l: Live, palette: Palette, labels: Labels): void {
+  const [from, to] = [pointOf(i.moved_from), pointOf(i.place)].map((place) => place && at(map, place, l.datum));
+  if (!from || !to) return;
+  c.strokeStyle = palette.text;
+  c.lineWidth = 1.5;
+  c.setLineDash([3, 5]);
+  c.beginPath();
+  c.moveTo(from.x, from.y);
+  c.lineTo(to.x, to.y);
+  c.stroke();
+  c.setLineDash([]);
+  dot(c, from, 5, palette.text);
+  labels.add(l.movedWords, around(from, 14), true);
 }
 
 function route(c: CanvasRenderingContext2D, map: L.Map, l: Live, palette: Palette): void {

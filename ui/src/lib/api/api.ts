@@ -61,7 +61,7 @@ export type { ShownConversation as Conversation, ShownHandler as Handler, ShownL
 
 export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
 
-export type { Division } from './api.gen';
+export type { Conclusion, Division } from './api.gen';
 
 export type { ShownCheckIn } from './api.gen';
 

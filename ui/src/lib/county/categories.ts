@@ -4,6 +4,10 @@ import type { Category } from '../api/api';
 /** The categories that have a button somewhere. */
 export const offered = (all: Category[]): Category[] => all.filter((c) => c.id !== 'panic' && !c.test);
 
+/** The category to which these answers lead; undefined if it stays. Mirrors alerts.RaisedAs. */
+export const ledTo = (c: Category | undefined, answers: Record<string, string> = {}): string | undefined =>
+  c?.raises?.find((row) => row.category && answers[row.question] === row.answer)?.category;
+
 /** Whether people of the village will read what is reported, by what was answered so far. */
 export const villageReads = (c: Category | undefined, answers: Record<string, string>): boolean =>
   Boolean(c?.village) && (c?.asks ?? []).every((q) => !q.post?.length || Boolean(answers[q.id] && !q.post.includes(answers[q.id] ?? '')));

@@ -1,9 +1,7 @@
 import { zh } from '../../words/zh';
-import type { Place, Shown } from '../api/api';
-import type { County } from './county.svelte';
-import { landmarksAround } from './lastseen';
+import type { Place } from '../api/api';
 
-// An alarm that was sent without a place lies at its station, until the desk corrects it.
+// An alarm that was sent without a place lies at its station, until the answer to where or the desk moves it.
 
 /** The public question for the place. */
 export const whereQuestion = 'where';
@@ -11,11 +9,3 @@ export const whereQuestion = 'where';
 export const unplacedWords = zh['report.village.unsaid'];
 
 export const isUnplaced = ({ words }: Place, station: string): boolean => words === station || Boolean(words?.endsWith(unplacedWords));
-
-/** The landmark that the reporter of such an alarm chose on the receipt. */
-export function namedLandmark(county: County, i: Shown): Place | undefined {
-  const said = i.description?.answers?.[whereQuestion];
-  if (!said || !county.homes.some((s) => isUnplaced(i.place, s.name))) return undefined;
-  const named = landmarksAround(county, i.place).find((l) => l.words === said);
-  return named && { lon: named.lon, lat: named.lat, words: said };
-}

@@ -11,6 +11,7 @@ import { deviceID, newID } from '../browser/ids';
 import { NewDevices } from '../session/newdevices.svelte';
 import { enclosing, incidentOf, Outbox, type Item } from '../outbox/outbox.svelte';
 import { formatTravel } from '../geo/eta';
+import { pointOf } from '../geo/geo';
 import { sentTo } from '../duty/ownactions';
 import { OwnStatus } from '../duty/ownstatus.svelte';
 import { isUnderWay } from '../incident/participation';
@@ -124,6 +125,7 @@ export class Desk {
       (r) => this.#receipt(r, 'reached'),
       (incident, wave) => this.feed.send({ type: 'receipt', incident, wave, state: 'released' }),
       page === 'patrol',
+      () => this.own.exact ?? pointOf(this.county.stationOf(this.session.person?.home ?? '')?.place),
     );
     this.checkIns = new CheckIns(this);
     this.own = new OwnStatus(`hive.own.${this.#device}`, {

@@ -20,7 +20,7 @@ export function syncTones(sound: Sound, desks: Desk[], others: [string, Tone][])
 function collectTones(desk: Desk, due: Map<string, Tone>): void {
   const busy = busyWith(desk);
   for (const r of desk.alarms.ringing) {
-    const tone = isDeferred(desk, r, busy) || isHandledElsewhere(desk, r) ? undefined : toneOf(desk, r);
+    const tone = dueTone(desk, r, busy);
     if (tone) due.set(`${toneKey(r)}/${tone}`, tone);
   }
   const me = desk.session.person?.id;
@@ -31,6 +31,9 @@ function collectTones(desk: Desk, due: Map<string, Tone>): void {
     if (waits && !rings) due.set(`assigned/${i.id}`, 'assigned');
   }
 }
+
+const dueTone = (desk: Desk, r: Ringing, busy: ReturnType<typeof busyWith>): Tone | undefined =>
+  isDeferred(desk, r, busy) || isHandledElsewhere(desk, r) ? undefined : toneOf(desk, r);
 
 /** An order to an alarm goes on reminding while it is put aside: the desk counts on the person. */
 function toneOf(desk: Desk, r: Ringing): Tone | undefined {
@@ -48,4 +51,14 @@ export function isHandledElsewhere(desk: Desk, r: Ringing): boolean {
   if (desk.page !== 'dispatch' || r.frame.support) return false;
   const i = desk.county.incidents.get(r.frame.incident);
   return i !== undefined && (!awaitsDesk(i) || i.raised_by === desk.session.person?.id);
+}
+
+/** A tone that does not repeat is still in the ear for so many ms. */
+const lingers = 3_000;
+
+/** Whether an incident's own alarm is heard now, so that no other tone is needed for it. */
+export function isSounding(desk: Desk, incident: string): boolean {
+  const r = desk.alarms.ringingFor(incident);
+  const tone = r && dueTone(desk, r, busyWith(desk));
+  return Boolean(r && tone && (tone !== 'other' || Date.now() - r.at < lingers));
 }

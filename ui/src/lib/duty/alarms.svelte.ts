@@ -1,4 +1,5 @@
-import type { AlarmFrame, Heard, ServerFrame, Shown } from '../api/api';
+import type { AlarmFrame, Heard, Point, ServerFrame, Shown } from '../api/api';
+import { distance, pointOf } from '../geo/geo';
 import { isClosed } from '../incident/closed';
 import { realFirst } from '../incident/drills';
 import { isCommitted, isHeldOrder, isOver, isRoutine, participationOf, type Participation } from '../incident/participation';
@@ -38,6 +39,8 @@ interface Memory {
   told?: Record<string, string>;
   /** By incident, the order that was answered here, until a station has the answer. */
   answered?: Record<string, string>;
+  /** By incident, where the alarm was when the person declined it. */
+  declined?: Record<string, Point>;
   ringing: Ringing[];
 }
 
@@ -79,6 +82,8 @@ export class Alarms {
     private readonly onEnd: (incident: string, wave: number) => void,
     /** Whether an assignment of the person rings like an alarm. */
     private readonly ringsOrders = false,
+    /** Where the person is, or else lives. */
+    private readonly here: () => Point | undefined = () => undefined,
   ) {
     this.#memory = readJSON<Memory>(device, key, { heard: {}, support: {}, ringing: [] });
     this.ringing = [...this.#memory.ringing].sort(bySeverity);
@@ -245,6 +250,7 @@ export class Alarms {
       this.#end(shown.id, kind, shown.provisional ?? false, shown.merged_into ?? shown.mine?.merged_into);
     }
     if (this.ringsOrders && !isRoutine(shown, this.person()) && !isHeldOrder(shown, this.person())) this.#applyOrder(shown, part);
+    if (this.ringsOrders) this.#applyDecline(shown, part);
     this.#refresh(shown);
     if (isCommitted(part) && part.step) this.#committed.add(shown.id);
     else if (!isClosed(shown)) this.#committed.delete(shown.id);
@@ -262,11 +268,24 @@ export class Alarms {
       if (!step || step === 'released') this.#showEnd({ incident: shown.id, kind: 'gone', provisional: shown.provisional, what: shown.card.what });
     } else if (order !== known?.order && order !== this.#memory.answered?.[shown.id]) {
       if (shown.alarm.open) this.#memory.heard[shown.id] ??= 0; // hello names it, so that its end is never missed
-      this.#ring(known?.frame ?? { type: 'alarm', incident: shown.id, wave: 0, drill: shown.drill, provisional: shown.provisional, ...factsOf(shown) }, order);
+      this.#ring(known?.frame ?? frameOf(shown, 0), order);
     }
   }
 
-  /** The desk may correct an incident while its alarm rings. */
+  /** "Too far" lapses when the place moves. Stations know that this device has heard the alarm, so it rings again by itself. */
+  #applyDecline(shown: Shown, { step, order }: Participation): void {
+    const [then, now] = [this.#memory.declined?.[shown.id], pointOf(shown.place)];
+    const stands = step === 'declined' && shown.alarm?.open;
+    if (!now || Boolean(then) === Boolean(stands)) return;
+    this.#memory.declined = stands ? newest({ ...this.#memory.declined, [shown.id]: now }) : without(this.#memory.declined ?? {}, (id) => id === shown.id);
+    this.#scheduleWrite();
+    const lapsed = then && !step && !order && shown.alarm?.open;
+    if (!lapsed || this.ringingFor(shown.id)) return;
+    const me = this.here() ?? now;
+    if (distance(me, now) < distance(me, then)) this.#ring(frameOf(shown, this.#memory.heard[shown.id] ?? 0));
+  }
+
+  /** An incident may be corrected while its alarm rings. */
   #refresh(shown: Shown): void {
     const r = this.ringingFor(shown.id);
     if (!r || JSON.stringify(factsOf(r.frame)) === JSON.stringify(factsOf(shown))) return;
@@ -310,6 +329,8 @@ export class Alarms {
 
 type Facts = Pick<AlarmFrame, 'card' | 'category' | 'grade' | 'place'>;
 const factsOf = ({ card, category, grade, place }: Facts): Facts => ({ card, category, grade, place });
+
+const frameOf = (shown: Shown, wave: number): AlarmFrame => ({ type: 'alarm', incident: shown.id, wave, drill: shown.drill, provisional: shown.provisional, ...factsOf(shown) });
 
 /** Drills last. Calls for support first, then by grade, and within a grade orders first. */
 export function bySeverity(a: Ringing, b: Ringing): number {

@@ -37,6 +37,24 @@ beforeEach(() => {
 });
 
 describe('alarms', () => {
+  it('ring once more when "too far" lapses, also after a reload, unless the place has moved further away', () => {
+    const phone = (): Alarms => {
+      window.dispatchEvent(new Event('pagehide'));
+      return new Alarms('test', () => 'li', (r) => sounded.push(r), () => undefined, true, () => ({ lon: 116.5, lat: 39.32 }));
+    };
+    const at = (lon: number, mine: object): ServerFrame => ({ type: 'incident', incident: { id: 'i1', status: 'reported', alarm: { open: true }, place: { lon, lat: 39.32 }, mine } }) as ServerFrame;
+    const far = { step: 'declined', reason: 'far' };
+    const a = phone();
+    for (const f of [frame(), at(116.53, far), at(116.56, {}), at(116.56, far)]) a.apply(f);
+    expect(a.ringing).toHaveLength(0);
+    const b = phone();
+    b.apply(at(116.51, {}));
+    expect(b.ringing.map((r) => r.frame.place.lon)).toEqual([116.51]);
+    b.answered('i1');
+    b.apply(at(116.51, {}));
+    expect(sounded).toHaveLength(2);
+  });
+
   it('sound once for a wave, also if the frame is repeated or a later wave arrives', () => {
     const a = alarms();
     a.apply(frame());

@@ -13,7 +13,7 @@ export function categoriesOf(lines: Line[], find: (id: string) => Category | und
   );
 }
 
-/** Whether the person set out for the incident before the desk last corrected it. */
+/** Whether the person set out for the incident before it was last corrected. */
 export function correctedSinceAnswer(i: Shown, person: string | undefined): boolean {
   const answer = i.mine?.step ? i.mine : i.answers?.find((a) => a.person === person);
   const coming = answer?.step === 'accepted' || answer?.step === 'en_route' || answer?.step === 'on_scene';

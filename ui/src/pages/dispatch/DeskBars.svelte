@@ -9,6 +9,7 @@
   import Notices from '../../parts/Notices.svelte';
   import TeamBars from '../../team/TeamBars.svelte';
   import { say } from '../../words/words.svelte';
+  import AnswerBar from './AnswerBar.svelte';
   import FoundBar from './FoundBar.svelte';
   import TroubleStrip from './TroubleStrip.svelte';
   import OwnAnswer from './warning/OwnAnswer.svelte';
@@ -26,6 +27,7 @@
   <LinkBar {desk} />
   {#if desk.trouble}<p role="alert" class="notice">{say('app.trouble', { why: desk.trouble })}</p>{/if}
   <FoundBar {desk} {opened} {show} />
+  <AnswerBar {desk} {opened} {show} />
   <Notices {desk} {again} />
   <TeamBars {desk} {opened} {show} />
   <NewsBar {desk} {opened} {show} />

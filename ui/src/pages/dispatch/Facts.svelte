@@ -9,6 +9,7 @@
   import { hourOf } from '../../lib/time/times';
   import Photo from '../../parts/Photo.svelte';
   import Written from '../../parts/Written.svelte';
+  import { spotWords } from '../../words/lastseen';
   import { missingWords, reporterWords, wayWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Caller from './Caller.svelte';
@@ -48,6 +49,7 @@
   <p class="lacks">{a.telling ? a.answer : say('desk.answered', { question: a.question, answer: a.answer })}</p>
 {/each}
 <div class="rows">
+  {#if i.moved_from}<p><span class="quiet">{say('answer.moved')}</span> <span>{say('answer.moved.to', { from: spotWords(i.moved_from, desk.county.gridName), to: spotWords(i.place, desk.county.gridName) })}</span></p>{/if}
   {#if news}<p><span class="lacks">{say('news.title')}</span> <span>{hourOf(news.at)} <Written text={wordsOf(news)} /></span></p>{/if}
   {#if !closed && (seen || way || asksLastSeen(i))}
     <p>

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Grade, Place, RaiseBody, Shown } from '../../lib/api/api';
-  import { placeHint } from '../../lib/county/categories';
+  import { ledTo, placeHint } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { pointOf } from '../../lib/geo/geo';
@@ -9,6 +9,7 @@
   import { streetsAt } from '../../lib/geo/streets';
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';
+  import StillHappening from '../../parts/StillHappening.svelte';
   import StreetChoice from '../../parts/StreetChoice.svelte';
   import { readersOf } from './facts';
   import Forecast from './Forecast.svelte';
@@ -26,7 +27,7 @@
   const { desk, raised, close }: { desk: Desk; raised: (item: Promise<Item>) => void; close: () => void } = $props();
 
   const typed = new Draft('new', {
-    category: '', grade: '', source: 'phone' as NonNullable<RaiseBody['source']>, number: '', place: {} as Place, note: '', drill: false, carry: false,
+    category: '', grade: '', source: 'phone' as NonNullable<RaiseBody['source']>, number: '', place: {} as Place, note: '', drill: false, carry: false, over: false,
     answers: {} as Record<string, string>, caller: '', callback: '', seenAt: '', seenPlace: {} as Place, travel: '', heading: '',
   });
   const draft = typed.value;
@@ -38,7 +39,11 @@
   // Answers for another category stay in the draft, in case the caller corrects the category, but are not sent.
   const answers = $derived(newAnswers(Object.fromEntries((category?.asks ?? []).map((q) => [q.id, draft.answers[q.id] ?? '']))));
 
-  const alarms = $derived(alarmsAt(draft.place, category, draft.drill, desk.county.incidents.values(), (id) => desk.county.category(id)));
+  const led = $derived(categories.find((c) => c.id === ledTo(category, answers)));
+  const raisedAs = $derived(led ?? category);
+  const over = $derived(Boolean(led?.sealed) && draft.over);
+
+  const alarms = $derived(alarmsAt(draft.place, raisedAs, draft.drill, desk.county.incidents.values(), (id) => desk.county.category(id)));
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
@@ -58,6 +63,7 @@
       ...(draft.note.trim() ? { note: draft.note.trim() } : {}),
       ...(draft.drill ? { drill: true, ...(draft.carry ? { carry: true } : {}) } : {}),
       ...(Object.keys(answers).length ? { answers } : {}),
+      ...(over ? { over } : {}),
       ...(Object.keys(caller).length ? { caller } : {}),
     });
     // It follows the alert, so that no mistake in it can hold up the alarm.
@@ -79,13 +85,13 @@
         {#each categories as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
       </select>
     </label>
-    <PlaceField county={desk.county} bind:place={draft.place} hint={placeHint(category ?? categories[0], answers)} />
+    <PlaceField county={desk.county} bind:place={draft.place} hint={placeHint(raisedAs ?? categories[0], answers)} />
     <StreetChoice {category} streets={streetsAt(desk.county.grids, draft.place)} bind:words={() => draft.place.words ?? '', (words) => (draft.place = { ...draft.place, words })} />
     <div class="pair">
       <label>{say('desk.caller.number')}<input type="tel" bind:value={draft.callback} maxlength="40" autocomplete="off" /></label>
       <label>{say('desk.caller.name')}<input bind:value={draft.caller} maxlength="40" autocomplete="off" /></label>
     </div>
-    <label>{say('dispatch.new.note')} {#if category}<small class="quiet">{say(readersOf(category, answers))}</small>{/if}<textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
+    <label>{say('dispatch.new.note')} {#if raisedAs}<small class="quiet">{say(readersOf(raisedAs, answers))}</small>{/if}<textarea rows="3" bind:value={draft.note} maxlength="1000"></textarea></label>
     <OpenAlarms {desk} {alarms} join={raise} />
     {#if asksWay}<div class="pair"><WayFields bind:travel={draft.travel} bind:heading={draft.heading} /></div>{/if}
     {#if asksSeen}<LastSeenFields county={desk.county} bind:at={draft.seenAt} bind:place={draft.seenPlace} />{/if}
@@ -95,6 +101,8 @@
         <Questions category={withoutLastSeen(category, asksSeen, draft.answers)} answers={draft.answers} change={(q, a) => (draft.answers = { ...draft.answers, [q]: a })} />
       </fieldset>
     {/if}
+    {#if led}<p class="notice" role="status">{say('still.led', { what: categoryWords(led, led.id) })}</p>{/if}
+    {#if led?.sealed}<StillHappening bind:over={draft.over} />{/if}
     <div class="pair">
       <label>
         {say('dispatch.new.source')}
@@ -114,7 +122,7 @@
       {#if !category?.test}<label class="check"><input type="checkbox" bind:checked={draft.drill} /> {say('dispatch.new.drill')}</label>{/if}
       {#if draft.drill && !category?.test}<label class="check"><input type="checkbox" bind:checked={draft.carry} /> {say('drill.carry')}</label>{/if}
     </div>
-    {#if category?.alarm && pointOf(draft.place)}<Forecast {desk} query={`category=${category.id}&lon=${draft.place.lon}&lat=${draft.place.lat}`} rings={category.rings.slice(0, 1)} />{/if}
+    {#if raisedAs?.alarm && !over && pointOf(draft.place)}<Forecast {desk} query={`category=${raisedAs.id}&lon=${draft.place.lon}&lat=${draft.place.lat}`} rings={raisedAs.rings.slice(0, 1)} />{/if}
     <div class="foot">
       <button type="submit" class="act">{say('dispatch.new.send')}</button>
       <button type="button" class="plain" onclick={() => typed.clear()}>{say('dispatch.new.clear')}</button>

@@ -11,15 +11,18 @@
   import { say } from '../../words/words.svelte';
   import ActionButtons from './ActionButtons.svelte';
   import CancelAsked from './CancelAsked.svelte';
+  import ConclusionCard from './ConclusionCard.svelte';
   import Held from './Held.svelte';
   import Pending from './Pending.svelte';
   import ReopenAsked from './ReopenAsked.svelte';
   import SendCard from './SendCard.svelte';
   import StepCard from './StepCard.svelte';
   import SupportCard from './SupportCard.svelte';
+  import SurplusCard from './SurplusCard.svelte';
   import { actionButtons, may, stepOfOthers, type ActionButton } from './buttons';
   import { isProposed, isReady } from './candidates.svelte';
   import { questionsOf } from './questions';
+  import { isUncalled } from './queue';
   import type { Shortfall } from './shortfall';
 
   // One next step, and the row of buttons below it. Something more urgent takes the step's place.
@@ -59,11 +62,11 @@
   const now = $derived.by(() => {
     if (question) return 'question';
     if (isClosed(i)) return i.merged_into ? 'merged' : 'closed';
-    // A call that was added to another alarm, whose merge was refused later, or undone after that alarm.
-    if (category?.alarm && !i.waves.length && may(i, 'wave')) return 'uncalled';
+    if (isUncalled(i, category) && may(i, 'wave')) return 'uncalled';
     if (i.claimed && !i.alarm.open && !aside && !due) return 'claimed';
     const lacks = shortfall.heads > 0 || shortfall.needs.length > 0 || shortfall.outOfReach.length > 0 || shortfall.mediator;
     if (takes || i.short || (lacks && may(i, 'assigned'))) return 'send';
+    if (i.surplus?.length && may(i, 'stood_down')) return 'surplus';
     return due && !i.alarm.open && !aside ? 'step' : 'none';
   });
   /** Where the next step is one of the row's buttons, that one is filled. */
@@ -76,6 +79,8 @@
 {#if question?.call}
   {@const { call } = question}
   {#key call.event}<SupportCard {desk} incident={i} {call} {ready} {send} choose={() => act('assign', call.event)} />{/key}
+{:else if question?.conclusion}
+  {#key question.id}<ConclusionCard {desk} incident={i} conclusion={question.conclusion} {act} />{/key}
 {:else if question?.id === 'held'}
   <Held {desk} incident={i} open={act} />
 {:else if question?.id === 'end'}
@@ -84,6 +89,8 @@
   {#key i.reopen_asked.event}<ReopenAsked {desk} incident={i} request={i.reopen_asked} open={act} />{/key}
 {:else if now === 'send'}
   <SendCard {desk} incident={i} {candidates} {ready} {shortfall} {takes} aside={aside || answersProposal(i)} {act} {send} />
+{:else if now === 'surplus'}
+  <SurplusCard {desk} incident={i} people={i.surplus ?? []} />
 {:else if now === 'merged'}
   {@const title = say('similar.into', { n: shortNumber(i.merged_into ?? '') })}
   <StepCard label={title} {title}>

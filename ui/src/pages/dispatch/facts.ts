@@ -1,4 +1,5 @@
 import type { Category, Question, Shown } from '../../lib/api/api';
+import { factsOf } from '../../lib/api/earlier';
 import { villageReads } from '../../lib/county/categories';
 import type { County } from '../../lib/county/county.svelte';
 import { descriptionLines } from '../../lib/county/description';
@@ -28,6 +29,12 @@ export function forPostOf(i: Shown, county: Pick<County, 'category'>): { questio
     return q ? [{ question: q.name[chosen.language], answer: codedWords(q.choices, a.answer), telling: a.answer !== 'unknown' }] : [];
   });
   return all.filter((a, k) => all.findIndex((b) => b.answer === a.answer) === k);
+}
+
+/** Whether the latest answer says that somebody is hurt. A change of category drops the answers, and its line keeps this one. */
+export function isHurt(i: Shown): boolean {
+  const answer = i.description?.answers?.['hurt'] ?? i.told?.['hurt'];
+  return answer ? answer === 'yes' : factsOf(i).some((l) => l.kind === 'corrected' && l.body?.['hurt']);
 }
 
 /** When and where the person was last seen: the latest sighting, or else what the reporter said. Empty if nobody has said it. */

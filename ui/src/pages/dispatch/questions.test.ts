@@ -19,3 +19,9 @@ it('asks nothing about a closed incident but a request to reopen it', () => {
   expect(asked({ status: 'resolved', cancel_reason: 'found' })).toEqual([]);
   expect(asked({ status: 'judged', reopen_asked: {} })).toEqual(['reopen']);
 });
+
+it('asks about a change only once a post has had time to sign it, and about a bare answer at once', () => {
+  const conclusions = [{ upon: 'e', question: 'hurt', grade: 1 }, { upon: 'e', question: 'blows' }];
+  expect(asked({ conclusions, timeline: [{ event: 'e', at }] })).toEqual(['e/blows']);
+  expect(asked({ conclusions, timeline: [{ event: 'e', at: '2027-01-01T07:59:50Z' }] })).toEqual(['e/hurt', 'e/blows']);
+});

@@ -1,4 +1,5 @@
-import type { Shown } from '../../lib/api/api';
+import type { Category, Shown } from '../../lib/api/api';
+import { factsOf } from '../../lib/api/earlier';
 import { clock } from '../../lib/time/clock.svelte';
 import { isClosed } from '../../lib/incident/closed';
 import { unansweredCall } from '../../lib/desk/support';
@@ -23,6 +24,13 @@ export const wasLeft = (i: Shown): boolean => Boolean(i.answers?.some((a) => a.s
 
 export const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open && !i.held?.alarm;
 
+/**
+ * Whether an alarm has yet to be sounded: the call was added to another alarm, and that merge was refused or undone. A sealed report of
+ * something that is over needs none.
+ */
+export const isUncalled = (i: Shown, c: Category | undefined): boolean =>
+  Boolean(c?.alarm) && !i.waves?.length && (!c?.sealed || factsOf(i).some((l) => l.kind === 'merged'));
+
 /** Who calls for support while nobody is coming to help. */
 export const unsupported = (i: Shown): string | undefined => i.support && unansweredCall(i, clock.now)?.by;
 
@@ -46,7 +54,7 @@ const isRealCall = (i: Shown): boolean => !i.drill && (hasAlarm(i) || !!unsuppor
 
 /**
  * A grade 1 that no police has taken first, then calls for support that nobody answers. Then alarms: grade 1, grade 2, the others,
- * in each those that need the desk on top; then what a restore holds; then by grade, confirmation, what is left to the police
+ * in each those with an answer for the desk and those that need it on top; then what a restore holds; then by grade, confirmation, what is left to the police
  * post, what nobody has taken, and age; closed incidents last. No drill stands above a real call or alarm.
  */
 export function inOrder(a: Shown, b: Shown): number {
@@ -56,6 +64,7 @@ export function inOrder(a: Shown, b: Shown): number {
     urgency(a) - urgency(b) ||
     Number(isUnknownToPolice(b)) - Number(isUnknownToPolice(a)) ||
     Number(!!unsupported(b)) - Number(!!unsupported(a)) ||
+    Number(!!b.conclusions?.length) - Number(!!a.conclusions?.length) ||
     Number(needsDesk(b)) - Number(needsDesk(a)) ||
     Number(!!b.held) - Number(!!a.held) ||
     a.grade - b.grade ||

@@ -13,9 +13,10 @@ import { ageWords, apartWords, spanWords } from '../../words/phrases';
 import { roleName } from '../../words/roles.svelte';
 import { levelReason } from '../../words/village';
 import { say, sayName } from '../../words/words.svelte';
-import { descriptionOf, forPostOf, hidesWords } from './facts';
+import { openConclusions, stepWords } from './conclusions';
+import { descriptionOf, forPostOf, hidesWords, isHurt } from './facts';
 import type { MergedIn } from './merged';
-import { hasAlarm, isComplainedOf, isUnanswered, isWaitingAlarm, wasLeft } from './queue';
+import { hasAlarm, isComplainedOf, isUnanswered, isUncalled, isWaitingAlarm, wasLeft } from './queue';
 import { lackWords } from './runcard';
 import { whyCameUp, type Stuck } from './settling';
 
@@ -55,7 +56,7 @@ function waitsFor(desk: Desk, i: Shown, stuck: Stuck | undefined): string | unde
   const why = isHidden(desk, i) || i.waves?.length ? undefined : whyCameUp(i);
   if (i.held) return say('held.tag');
   if (isUnanswered(i)) return undefined;
-  if (desk.county.category(i.category)?.alarm && !i.waves?.length) return say('same.uncalled');
+  if (isUncalled(i, desk.county.category(i.category))) return say('same.uncalled');
   if (stuck) return say(`desk.stuck.${stuck}`);
   if (i.claimed && i.assigned?.length && !hasAlarm(i)) return say('desk.queue.claimed');
   if (why) return say('work.came_up', { why: levelReason(why) });
@@ -75,6 +76,8 @@ export function lacksOf(desk: Desk, i: Shown, { merged, stuck }: Context): strin
   const grave = open && !isHidden(desk, i) ? forPostOf(i, desk.county).filter((a) => a.telling) : [];
   return said(
     i.found_said && say(i.cancel_reason === 'found' ? 'desk.found.said' : 'kind.found_reported'),
+    hasAlarm(i) && isHurt(i) && say('answer.hurt'),
+    ...openConclusions(i, clock.now).map((c) => stepWords(c, desk.county)),
     open && callsOf(desk, i).length === 0 && lackOfPeople(desk, i),
     open && waitsFor(desk, i, stuck),
     ...grave.map((a) => a.answer),
@@ -114,6 +117,7 @@ export function notesOf(desk: Desk, i: Shown, { merged, stuck }: Context): strin
   const fresh = open && unseen(i, me, desk.county, seenIn(i, me));
   return said(
     !stuck && stateWords(desk, i),
+    i.surplus?.length && say('surplus.row', { n: i.surplus.length }),
     open && i.support?.every((s) => s.fine && !s.settled_by) && say('checkin.tag.fine'),
     fresh && say('thread.new', { n: fresh }),
     same && say('similar.row', { n: shortNumber(same.incident), metres: apartWords(same) }),

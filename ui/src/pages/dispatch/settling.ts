@@ -60,7 +60,7 @@ export function whyStuck(i: Shown, now: number, reaches: (i: Shown) => boolean):
 
 /** Whether the next step is the village's, and nobody waits for a decision of the desk. */
 export function isVillagesTurn(i: Shown, stuck: Stuck | undefined): boolean {
-  const waits = i.held ?? i.unattended ?? i.supervision ?? i.cancel_asked ?? i.support?.find((s) => !s.fine);
+  const waits = i.held ?? i.unattended ?? i.supervision ?? i.cancel_asked ?? i.conclusions?.[0] ?? i.support?.find((s) => !s.fine);
   return isVillages(i) && !waits && !stuck;
 }
 

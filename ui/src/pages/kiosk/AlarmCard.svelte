@@ -3,6 +3,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { distance, pointOf } from '../../lib/geo/geo';
   import { descriptionLines } from '../../lib/county/description';
+  import Cautions from '../../parts/Cautions.svelte';
   import ClueForm from '../../parts/ClueForm.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
@@ -91,6 +92,7 @@
     <!-- A long description is scrolled by keys. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="body" tabindex="0">
+      {#if i}<Cautions {desk} incident={i} />{/if}
       {#if thanked && !telling}
         <p class="thanks" role="status">{say('kiosk.alarm.thanks')}</p>
         {#if i}<OwnSightings {desk} incident={i} />{/if}

@@ -31,7 +31,7 @@
   let question = $state('');
 
   const { id, incident: i, item, into, worked, category, secondCall } = $derived(r);
-  const what = $derived([secondCall?.category, r.first?.category ?? call?.category].flatMap((c) => (c ? [plainWords(desk.county.category(c), c)] : [])).join(' · '));
+  const what = $derived([secondCall?.category, call?.category ?? r.first?.category].flatMap((c) => (c ? [plainWords(desk.county.category(c), c)] : [])).join(' · '));
   const lost = $derived((clock.now, desk.feed.downSince > 0 && Date.now() - desk.feed.downSince > lateAfter));
   const headline = $derived(
     headlineOf(into ? i : worked, item, category, desk.feed.state !== 'up', clock.now, {
@@ -89,7 +89,8 @@
   /** Reopens the form of a refused report with its input. */
   function again(): void {
     if (!call) return;
-    const form = { at: category?.books ? ('booking' as const) : ('report' as const), category: call.category };
+    const pressed = firstItem && !('kind' in firstItem.body) ? firstItem.body.category : call.category;
+    const form = { at: category?.books ? ('booking' as const) : ('report' as const), category: pressed };
     visit.dismiss(call.id); // also removes the data of this receipt
     visit.go(form);
   }

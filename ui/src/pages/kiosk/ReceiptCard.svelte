@@ -1,6 +1,7 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import ProposalState from '../../bulletin/ProposalState.svelte';
+  import { whereQuestion } from '../../lib/county/unplaced';
   import { isUnsent } from '../../lib/duty/ownactions';
   import { pointOf } from '../../lib/geo/geo';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -11,6 +12,7 @@
   import NearbyList from '../../parts/NearbyList.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
+  import { spotWords } from '../../words/lastseen';
   import { say } from '../../words/words.svelte';
   import { isErrand, openSteps, type Errand } from './asking';
   import type { Step } from './steps';
@@ -45,6 +47,7 @@
   const atTop = $derived(Boolean(step) || !view);
   const speaks = $derived(!r.closed && r.may('note') && !r.talks && desk.county.knows(formatVoice) && atTop && step !== 'phone');
   const aid = $derived(atTop && r.ringing && r.category?.nearby?.includes('aed'));
+  const moved = $derived(atTop && step !== 'where' && r.answers[whereQuestion] && r.may('described') && i?.moved_from && i.place);
   const last = $derived(lastOf(r.items.filter((x) => x.body.kind !== 'messaged')));
   const unsafe = $derived(last && (clock.now, last.state === 'refused' || isLate(last, Date.now()) || last.photoLost || last.voiceLost));
   const spoken = $derived(last?.body.kind === 'note' && last.body.voice && !isUnsent(last));
@@ -55,10 +58,19 @@
   }
 
   function next(): void {
-    const now = step && !passed.includes(step) ? [...passed, step] : passed;
+    if (step) pass(step);
     open(draft.value.opened.slice(1));
+  }
+
+  function pass(done: Step): void {
+    const now = passed.includes(done) ? passed : [...passed, done];
     if (call) call.passed = now;
     else draft.value.passed = now;
+  }
+
+  function moveBack(): void {
+    pass('where');
+    void r.tell({ kind: 'described', answers: { [whereQuestion]: '' } });
   }
 
   function speak(voice: Blob | undefined): void {
@@ -109,6 +121,13 @@
       {#if aid && r.worked}<NearbyList {desk} incident={r.worked} here={desk.page === 'kiosk' ? pointOf(desk.county.stationOf(visit.station)?.place) : undefined} only="aed" brief />{/if}
     </div>
   {/key}
+  {#if moved}
+    <p class="line moved">
+      <strong role="status">{say('receipt.moved', { place: spotWords(moved, desk.county.gridName) })}</strong>
+      <button type="button" class="plain" onclick={moveBack}>{say('receipt.moved.back')}</button>
+      <button type="button" class="plain" onclick={() => open(['where'])}>{say('receipt.moved.anew')}</button>
+    </p>
+  {/if}
   {#if atTop && r.ringing && r.category?.id === 'emergency'}<strong class="line">{say('receipt.aid')}</strong>{/if}
   {#if last && unsafe}<p class="line"><SentMark item={last} /></p>{:else if spoken}<p class="line fine" role="status">{say('receipt.spoken')}</p>{/if}
   <div class="foot">
@@ -185,6 +204,18 @@
   }
   .line {
     padding: 0 var(--side);
+  }
+  .moved {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+  }
+  .moved strong {
+    flex: 1 1 auto;
+  }
+  .moved button {
+    padding: 0 calc(var(--side) / 2);
+    font-size: inherit;
   }
   .foot {
     display: flex;

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { numberOf, readable } from '../../lib/incident/number';
   import { say } from '../../words/words.svelte';
-  import type { Headline } from './headline';
+  import { callsNobody, type Headline } from './headline';
   import type { Reported } from './reported.svelte';
 
   // The receipt's first card: whether the police have it, who is coming, the numbers to ring, and the report's own number.
@@ -9,7 +9,7 @@
 
   const dials = $derived(r.desk.page === 'report');
   const services = $derived(headline.unsent || r.ringing ? r.uncalled : []);
-  const urge = $derived(!r.alarm ? 'receipt.call.urgent' : headline.tone === 'trouble' ? 'receipt.call.now' : 'receipt.call.too');
+  const urge = $derived(!r.alarm || callsNobody(r.incident, r.item) ? 'receipt.call.urgent' : headline.tone === 'trouble' ? 'receipt.call.now' : 'receipt.call.too');
   const pin = $derived(r.call?.sealed ? '' : r.call?.pin);
   const keep = $derived.by(() => {
     if (pin) return 'receipt.keep.secret';

@@ -29,7 +29,7 @@
   const spots = $derived([
     ...(r.desk.page === 'kiosk' ? [{ id: county.stationOf(r.visit.station)?.name ?? r.visit.station, name: say('kiosk.where.here') }] : []),
     // Whoever is ill is in a house, and the defibrillator's place needs the room.
-    ...(i.category === 'emergency' ? [] : landmarksAround(county, i.place)).map(({ words }) => ({ id: words, name: words })),
+    ...(i.category === 'emergency' ? [] : landmarksAround(county, i.moved_from ?? i.place)).map(({ words }) => ({ id: words, name: words })),
   ]);
   const readers = $derived.by(() => {
     if (question?.public) return say(i.chase ? 'kiosk.sought.hint' : 'kiosk.seen');

@@ -7,7 +7,7 @@
 
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isUnrouted, bypassesVillage, placeHint, readersHint } from '../../lib/county/categories';
+  import { isUnrouted, bypassesVillage, ledTo, placeHint, readersHint } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { streetsOnPhone } from '../../lib/geo/streets';
   import { Draft, saveDraft } from '../../lib/outbox/draft.svelte';
@@ -16,6 +16,7 @@
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import { newAnswers } from '../../parts/questions';
+  import StillHappening from '../../parts/StillHappening.svelte';
   import StreetChoice from '../../parts/StreetChoice.svelte';
   import { plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
@@ -29,21 +30,32 @@
 
   // The form belongs to one category.
   // svelte-ignore state_referenced_locally
-  const draft = new Draft(`report.${id}`, { words: '', note: '', answers: {} as Record<string, string>, silent: false });
+  const draft = new Draft(`report.${id}`, { words: '', note: '', answers: {} as Record<string, string>, silent: false, over: false });
   const form = draft.value;
   let elsewhere = $state(false);
   let photo = $state<Blob>();
   let voice = $state<Blob>();
 
-  const category = $derived(desk.county.category(id));
+  const pressed = $derived(desk.county.category(id));
+  /** An answer may lead to another category. The form is then that category's. */
+  const led = $derived(ledTo(pressed, form.answers));
+  const category = $derived(desk.county.category(led ?? id));
+  const seals = $derived(Boolean(led && category?.sealed));
   const alarm = $derived(category?.alarm !== false);
   const typed = $derived(!alarm || elsewhere || form.silent || Boolean(form.note || form.words));
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const [words, note] = [form.words.trim(), form.note.trim()];
-    const raised = visit.raise({ category: id, ...(words ? { place: { words } } : {}), ...(note ? { note } : {}), answers: newAnswers(form.answers), ...(form.silent ? { silent: true } : {}) });
-    if (photo ?? voice) void enclose(raised, photo, voice);
+    const raised = visit.raise({
+      category: id,
+      answers: newAnswers(form.answers),
+      ...(words ? { place: { words } } : {}),
+      ...(note ? { note } : {}),
+      ...(alarm && form.silent ? { silent: true } : {}),
+      ...(seals && form.over ? { over: true } : {}),
+    });
+    if (!alarm && (photo ?? voice)) void enclose(raised, photo, voice);
     draft.sent(raised);
   }
 
@@ -51,6 +63,12 @@
   async function enclose(raised: Promise<Item>, picture: Blob | undefined, speech: Blob | undefined): Promise<void> {
     const item = await raised;
     await desk.do(incidentOf(item.id), { kind: 'messaged', ...(picture ? { photo: photoPlaceholder } : {}), ...(speech ? { voice: voicePlaceholder } : {}) }, picture, speech);
+  }
+
+  /** Whoever opens this form next may be the one whom the answer is about. */
+  function close(): void {
+    if (seals) draft.clear();
+    visit.home();
   }
 
   /** The input goes along, above all the tick for a silent report. Answers belong to their category. */
@@ -82,21 +100,21 @@
   {/if}
 {/snippet}
 
-<Sheet title={plainWords(category, id)} close={visit.home}>
+<Sheet title={plainWords(category, led ?? id)} {close}>
   <form onsubmit={submit}>
     {#if alarm}
       <label class="choice">
         <input type="checkbox" bind:checked={form.silent} />
         <span>{say('kiosk.silent')} <small class="quiet">{say(where ? 'report.silent.why' : 'kiosk.silent.why')}</small></span>
       </label>
-      {#if !typed}<div class="what"><CategoryIcon {id} /></div>{/if}
+      {#if !typed && !led}<div class="what"><CategoryIcon {id} /></div>{/if}
       {@render place()}
       {#if typed}{@render happened()}{/if}
       {#each insteadOf(id, desk.county.categories) as b (b.id)}<button type="button" onclick={() => change(b)}>{say('kiosk.instead', { what: b.title })} ›</button>{/each}
     {:else}
       {@render happened()}
     {/if}
-    <FirstAnswers {category} answers={form.answers} client={desk.client} station={where ? visit.station : ''} routing>
+    <FirstAnswers category={pressed} answers={form.answers} client={desk.client} station={where ? visit.station : ''} routing={!led}>
       {#if !alarm}
         {@render place()}
         {#if where && !category?.sealed}
@@ -107,6 +125,7 @@
         {/if}
       {/if}
     </FirstAnswers>
+    {#if seals}<StillHappening bind:over={form.over} />{/if}
     {#if bypassesVillage(category, form.answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
     {#if !isUnrouted(category, form.answers)}<button type="submit" class="act">{say('kiosk.confirm.send')}</button>{/if}
   </form>

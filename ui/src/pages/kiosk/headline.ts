@@ -50,6 +50,7 @@ export function headlineOf(i: Shown | undefined, item: Item | undefined, categor
     if (courseWords(i, i.goes_on.progress, now).length) return { title, more: [more, say('similar.ended')].filter(Boolean).join(' · ') };
   }
   if (i?.mine?.merged_into) return into?.alarm.open ? { ...alarm(into, category, now, known), more: say('similar.ended'), officer: '' } : { title: say('similar.ended'), more: '' };
+  if (category?.sealed && category.alarm && callsNobody(i, item) && !i?.coming) return { title: say('receipt.uncalled'), more: say('receipt.uncalled.more') };
   return category?.alarm === false ? everyday(i, category, now) : alarm(i, category, now, known);
 }
 
@@ -58,6 +59,12 @@ function ended(outcome: string | undefined, category: Category | undefined): Hea
   if (outcome === 'found_safe') return { title: say('ending.safe'), more: '', tone: 'fine' };
   if (outcome === 'found') return { title: say('phone.end.found'), more: say('ending.ask.post') };
   return { title: say('kiosk.ended'), more: category?.codes?.find((c) => c.id === outcome)?.name[chosen.language] ?? '' };
+}
+
+/** Whether a report is open and has sounded no alarm, as one of something that is over. */
+export function callsNobody(i: Shown | undefined, item: Item | undefined): boolean {
+  if (!i) return Boolean(item && 'over' in item.body && item.body.over);
+  return i.waves?.length === 0 && !isClosed(i);
 }
 
 const hasEnded = (i: Shown | undefined): boolean => i?.alarm.open === false && Boolean(i.alarm.ended_at);

@@ -4,7 +4,7 @@ import type { Desk } from '../../lib/desk/desk.svelte';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { mayMessage, outgoing, ownConversation, withOutgoing } from '../../lib/talk/conversation.svelte';
 import { onItsWay, ownRequests, waiting } from '../../lib/talk/endrequests';
-import { isOver } from './headline';
+import { callsNobody, isOver } from './headline';
 import { callsOf, isSettled, secondLeads, withResponders } from './press';
 import type { Call, Visit } from './visit.svelte';
 
@@ -74,7 +74,8 @@ export class Reported {
   }
 
   get category(): Category | undefined {
-    return this.desk.county.category(this.incident?.category ?? this.call?.category ?? '');
+    const { call, incident } = this;
+    return this.desk.county.category((call?.led ? call.category : (incident?.category ?? call?.category)) ?? '');
   }
 
   get alarm(): boolean {
@@ -85,8 +86,9 @@ export class Reported {
     return Boolean(this.incident && isOver(this.incident));
   }
 
+  /** Whether it is an alarm that has not ended. */
   get ringing(): boolean {
-    return this.alarm && !this.closed && (this.into ?? this.incident)?.alarm.open !== false;
+    return this.alarm && !this.closed && ((this.into ?? this.incident)?.alarm.open !== false || callsNobody(this.incident, this.item));
   }
 
   /** Whoever finds a receipt open must not rate the work. */
@@ -150,6 +152,7 @@ export class Reported {
   }
 
   tell(action: Action, photo?: Blob, voice?: Blob): Promise<Item> {
+    if (this.call && (action.kind === 'asked' || action.kind === 'described')) this.visit.answered(this.call, action.answers);
     return this.desk.do(this.id, action, photo, voice);
   }
 }

@@ -1,6 +1,7 @@
 import type { Ringing } from '../../lib/duty/alarms.svelte';
 import type { Place, RaiseBody, Shown, StationInfo } from '../../lib/api/api';
 import { Problem } from '../../lib/api/client';
+import { ledTo } from '../../lib/county/categories';
 import { outgoing, ownConversation } from '../../lib/talk/conversation.svelte';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { forgetDrafts, saveDraft } from '../../lib/outbox/draft.svelte';
@@ -36,6 +37,8 @@ export interface Call {
   answered?: boolean;
   /** Its category is sealed, or once was. */
   sealed?: boolean;
+  /** An answer on the receipt has led to its category, while stations show the first one. */
+  led?: boolean;
   /** Somebody has been on the scene. */
   attended?: boolean;
   /** The four digits that unlock it. Empty once the reporter has left a kiosk. */
@@ -201,8 +204,19 @@ export class Visit {
     const place: Place = more.place ?? { words: desk.county.stationOf(this.station)?.name ?? this.station };
     if (desk.page === 'kiosk') desk.session.visit.use();
     const raised = desk.outbox.put(id, '/v1/alerts', { source: 'kiosk', ...more, place });
-    if (!more.silent) this.calls = [...this.calls, { id, category: more.category, made: Date.now(), seen: Date.now(), passed: answeredBy(more) }];
+    if (!more.silent) this.calls = [...this.calls, { id, category: this.#categoryOf(more), made: Date.now(), seen: Date.now(), passed: answeredBy(more) }];
     return raised;
+  }
+
+  /** The category that a station gives a report. */
+  #categoryOf({ category, answers }: Pick<RaiseBody, 'category' | 'answers'>): string {
+    return ledTo(this.desk.county.category(category), answers) ?? category;
+  }
+
+  /** Takes an answer on a receipt. A station does not show its reporter that it has sealed the report upon it. */
+  answered(call: Call, answers: Record<string, string> | undefined): void {
+    const led = ledTo(this.desk.county.category(call.category), answers);
+    if (led && this.isSealed(led)) Object.assign(call, { category: led, led: true, sealed: true });
   }
 
   /** The address at which people report on their own phones, at a station that is up if there is one; empty if phones can open none. */
@@ -233,11 +247,12 @@ export class Visit {
       if (call && item.pin && call.pin === undefined) [call.pin, call.touched] = [item.pin, Date.now()];
       if (item.pin) delete item.pin;
       // Alerts that an earlier page could not send are listed again.
-      if (!call && item.path === '/v1/alerts' && item.state === 'saved' && !('kind' in item.body) && !item.body.silent && !this.isSealed(item.body.category))
-        this.calls.push({ id: item.id, category: item.body.category, made: item.made, seen: Date.now() });
+      if (call || item.state !== 'saved' || 'kind' in item.body || item.body.silent) continue;
+      const category = this.#categoryOf(item.body);
+      if (!this.isSealed(category)) this.calls.push({ id: item.id, category, made: item.made, seen: Date.now() });
     }
     for (const call of this.calls) {
-      call.category = this.shownOf(call)?.category ?? call.category;
+      if (!call.led) call.category = this.shownOf(call)?.category ?? call.category;
       if (this.isSealed(call.category)) call.sealed = true;
       if (this.shownOf(call)?.on_scene) call.attended = true;
       if (this.shownOf(call)) this.#shown.add(call);
@@ -317,7 +332,7 @@ export class Visit {
   isOwn(r: Ringing): boolean {
     const { items } = this.desk.outbox;
     if (this.calls.some((c) => c.incident === r.frame.incident) || items.some((i) => i.path === '/v1/alerts' && i.incident === r.frame.incident)) return true;
-    return items.some((i) => i.state === 'saved' && !('kind' in i.body) && !i.body.silent && i.body.category === r.frame.category && r.at >= (i.sentAt ?? Infinity));
+    return items.some((i) => i.state === 'saved' && !('kind' in i.body) && !i.body.silent && this.#categoryOf(i.body) === r.frame.category && r.at >= (i.sentAt ?? Infinity));
   }
 
   /**

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type { Category, Shown } from '../../lib/api/api';
 import { Problem } from '../../lib/api/client';
 import type { Ringing } from '../../lib/duty/alarms.svelte';
 import { County } from '../../lib/county/county.svelte';
@@ -18,6 +19,20 @@ it('drops the receipt of a report that neither a station nor the outbox has afte
   outbox.restored = true;
   visit.sync();
   expect(visit.calls.map((c) => c.id)).toEqual(['unsent', 'taken']);
+});
+
+it('lists no unsent quarrel that an answer seals, and keeps one sealed that a later answer does', () => {
+  const county = new County();
+  const quarrel = { id: 'dispute', raises: [{ question: 'blows', answer: 'home', category: 'domestic_violence' }] };
+  vi.spyOn(county, 'category').mockImplementation((id) => (id === 'dispute' ? quarrel : { id, sealed: true }) as Category);
+  const item = (blows: string): object => ({ ...unsent(blows), body: { category: 'dispute', answers: { blows } } });
+  const visit = new Visit({ county, outbox: { items: [item('home'), item('no')] } } as unknown as Desk, 'quarrel');
+  visit.sync();
+  expect(visit.calls.map((c) => c.id)).toEqual(['no']);
+  vi.spyOn(visit, 'shownOf').mockReturnValue({ category: 'dispute' } as Shown);
+  for (const call of visit.calls) visit.answered(call, { blows: 'home' });
+  visit.sync();
+  expect(visit.calls).toMatchObject([{ category: 'domestic_violence', sealed: true }]);
 });
 
 it('keeps the receipt of a report that one station took and the next does not have yet, and asks again', async () => {

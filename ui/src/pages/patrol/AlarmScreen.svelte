@@ -4,12 +4,12 @@
   import { isSmallOrder } from '../../lib/desk/deferral';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isFromDevice } from '../../lib/incident/devices';
-  import { namedLandmark } from '../../lib/county/unplaced';
   import { lastOf } from '../../lib/browser/last';
   import { additionsOf } from '../../lib/talk/news';
   import { otherOfPress, pressOf, saidDanger } from '../../lib/talk/redbutton';
   import CountyMap from '../../map/CountyMap.svelte';
   import Bar from '../../parts/Bar.svelte';
+  import Cautions from '../../parts/Cautions.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
@@ -52,7 +52,7 @@
   let box: HTMLElement;
   const f = $derived(ringing.frame);
   const i = $derived(desk.county.incidents.get(f.incident));
-  const place = $derived(i ? (namedLandmark(desk.county, i) ?? i.place) : f.place);
+  const place = $derived(i?.place ?? f.place);
   const category = $derived(desk.county.category(f.category));
   const card = $derived(i?.card ?? f.card);
   const small = $derived(isSmallOrder(desk, ringing));
@@ -150,6 +150,7 @@
   </OneBar>
   {#if others}<button type="button" class="others" onclick={choose}>{say('phone.others', { n: others })} ›</button>{/if}
   <div class="body">
+    {#if i}<Cautions {desk} incident={i} />{/if}
     {#if i && saidDanger(i)}<p class="notice" role="note"><strong>{say('press.said.danger')}</strong></p>{/if}
     {#if i?.village_only}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
     {#if same}<p class="notice" role="status"><strong>{say('phone.same', { link: same })}</strong></p>{/if}
@@ -163,7 +164,7 @@
       {#if !category?.search}<NearbyList {desk} incident={i ?? { id: f.incident, category: f.category, place }} here={placeOf(desk)} brief />{/if}
       {#if i}
         <div class="card map">
-          <CountyMap county={desk.county} incidents={[{ ...i, place }]} selected={f.incident} me={placeOf(desk)} route={route.words} line={route.line} near still select={() => undefined} />
+          <CountyMap county={desk.county} incidents={[i]} selected={f.incident} me={placeOf(desk)} route={route.words} line={route.line} near still select={() => undefined} />
           <button type="button" class="over" aria-label={say('patrol.alarm.look')} onclick={showIncident}><span>{say('patrol.alarm.look')} ›</span></button>
         </div>
       {/if}

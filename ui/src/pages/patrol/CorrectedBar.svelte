@@ -9,7 +9,7 @@
   import { say } from '../../words/words.svelte';
   import { whereWords } from '../../lib/desk/where';
 
-  // Tells somebody who is on his way, with a tone, that the desk has corrected what it is or where.
+  // Tells somebody who is on his way, with a tone, that what it is or where was corrected, by the desk or upon an answer.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   const key = $derived(`hive.corrected.${desk.session.person?.id}.${i.id}`);

@@ -5,6 +5,7 @@
   import { isClosed } from '../../lib/incident/closed';
   import { isRoutine, isUnderWay } from '../../lib/incident/participation';
   import { clock } from '../../lib/time/clock.svelte';
+  import Cautions from '../../parts/Cautions.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
   import News from '../../parts/News.svelte';
   import RedButtonLink from '../../parts/RedButtonLink.svelte';
@@ -42,9 +43,10 @@
     <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
     {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
   {:else if !answersProposal(i)}
+    <Cautions {desk} incident={i} />
     {#if !task.matter}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i}>
-        {#snippet where()}<DeviceMark of={i} {category} />{whereWords(desk, task.landmark ?? i.place)}{/snippet}
+        {#snippet where()}<DeviceMark of={i} {category} />{whereWords(desk, i.place)}{/snippet}
       </DescriptionCard>
     {/if}
     <Unconfirmed {desk} incident={i} ringBack={!task.matter} marked={!isSmall(i, category)} />

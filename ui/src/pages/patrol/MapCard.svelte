@@ -59,7 +59,7 @@
     {:else}<div class="head">{@render title()}{#if !wide}<TimerLink {task} offers />{/if}</div>{/if}
     {#key folded}
       <div class="map" hidden={folded && task.tabbed}>
-        <CountyMap county={desk.county} incidents={[{ ...i, place: task.landmark ?? i.place }]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={task.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
+        <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={task.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
       </div>
     {/key}
   </div>

@@ -5,13 +5,14 @@
   import { asksLastSeen } from '../../lib/county/lastseen';
   import { formatVoice } from '../../lib/sound/voice';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
-  import { bypassesVillage, isUnrouted, placeHint, readersHint } from '../../lib/county/categories';
+  import { bypassesVillage, isUnrouted, ledTo, placeHint, readersHint } from '../../lib/county/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { newAnswers } from '../../parts/questions';
   import SentMark from '../../parts/SentMark.svelte';
+  import StillHappening from '../../parts/StillHappening.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { droppedWords } from '../../lib/outbox/dropped';
   import { categoryWords, codeWords, plainWords } from '../../words/phrases';
@@ -27,7 +28,7 @@
     desk: Desk; id: string; close: () => void; /** what was sent from it */ sent: Item | undefined;
   } = $props();
 
-  const draft = new Draft('phone.report', { words: '', note: '', answers: {} as Record<string, string> });
+  const draft = new Draft('phone.report', { words: '', note: '', answers: {} as Record<string, string>, over: false });
   const answers = $derived(draft.value.answers);
   let photo = $state<Blob>();
   let voice = $state<Blob>();
@@ -38,8 +39,10 @@
   let asking = $state(false);
   const dropped = $derived(droppedWords(sent, desk.outbox.items));
   const category = $derived(desk.county.category(id));
+  const led = $derived(desk.county.category(ledTo(category, answers) ?? ''));
   const home = $derived(desk.county.stationOf(desk.session.person?.home ?? desk.session.station));
   const own = $derived(ownWork(category, answers, draft.value.note.trim(), desk.session.person?.roles ?? []));
+  const sentAs = $derived(desk.county.category((sent && !('kind' in sent.body) && ledTo(category, sent.body.answers)) || id));
   let sending = false;
 
   /** With work she takes the matter, and closes it if that says how. */
@@ -50,7 +53,7 @@
     const place: Place = { ...(desk.here() ?? home?.place), ...(words ? { words } : {}) };
     // The draft may have been begun for another category.
     const asked = Object.entries(newAnswers(work?.answers ?? answers)).filter(([id]) => category?.asks?.some((q) => q.id === id));
-    const item = desk.raise({ category: id, place, source: 'patrol', ...(note ? { note } : {}), answers: Object.fromEntries(asked) }, photo, voice);
+    const item = desk.raise({ category: id, place, source: 'patrol', ...(note ? { note } : {}), answers: Object.fromEntries(asked), ...(led?.sealed && draft.value.over ? { over: true } : {}) }, photo, voice);
     draft.sent(item);
     sent = await item.finally(() => (sending = false));
     if (work) void desk.do(incidentOf(sent.id), { kind: 'accepted' });
@@ -64,11 +67,11 @@
 </script>
 
 {#if sent}
-  <Dialog title={say('phone.report.sent', { what: categoryWords(category, id) })} {close}>
+  <Dialog title={say('phone.report.sent', { what: categoryWords(sentAs, id) })} {close}>
     <p><SentMark item={sent} /></p>
     {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
     {#if after}<p><SentMark item={after} /></p>{/if}
-    {#if category?.village && !category.alarm && sent.state !== 'refused'}<OwnReport {desk} {sent} />{/if}
+    {#if sentAs?.village && !sentAs.alarm && sent.state !== 'refused'}<OwnReport {desk} {sent} />{/if}
     <p>{say('phone.report.110')}</p>
     {#if raised?.chase?.witnessed}<WayRow {desk} incident={raised} reporter />{/if}
     {#if raised && asksLastSeen(raised) && !raised.last_seen}
@@ -81,16 +84,18 @@
   <Dialog title={plainWords(category, id)} {close}>
     <form onsubmit={submit}>
       <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
-      <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(category, own?.answers ?? answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
+      <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(led ?? category, own?.answers ?? answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
       <FirstAnswers {category} {answers} client={desk.client} />
-      <label>{say('kiosk.where.words')} <span class="quiet">{say(placeHint(category, own?.answers ?? answers))}</span><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
+      {#if led?.sealed}<StillHappening bind:over={draft.value.over} />{/if}
+      <label>{say('kiosk.where.words')} <span class="quiet">{say(placeHint(led ?? category, own?.answers ?? answers))}</span><input bind:value={draft.value.words} maxlength="200" autocomplete="off" /></label>
       <div class="pair">
         <PhotoInput bind:photo />
         {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
       </div>
       <p class="quiet">{say('phone.report.110')}</p>
       <div class="ends">
-        {#if bypassesVillage(category, answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
+        {#if led}<p class="notice" role="status">{say('still.led', { what: categoryWords(led, led.id) })}</p>
+        {:else if bypassesVillage(category, answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
         {#if own}
           {@const work = own}
           <button type="button" onclick={() => void send({ answers: work.answers })}>{say('village.take')}</button>

@@ -56,7 +56,7 @@
 </script>
 
 {#snippet details()}
-  <p><strong>{whereWords(desk, task.landmark ?? i.place)}</strong> {#if clock.known}· {agoWords(i.raised_at, clock.now)}{/if}</p>
+  <p><strong>{whereWords(desk, i.place)}</strong> {#if clock.known}· {agoWords(i.raised_at, clock.now)}{/if}</p>
   {#if i.note && !task.matter}<p class="note"><Written text={i.note} /></p>{/if}
   <Told {task} />
   {#if !task.over && (!task.referred || i.alarm?.open)}<DoDont card={i.card} />{/if}

@@ -1,10 +1,8 @@
 import { answersProposal } from '../../bulletin/who';
 import type { Shown, Step } from '../../lib/api/api';
-import { namedLandmark } from '../../lib/county/unplaced';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { callerAt, callFor } from '../../lib/desk/support';
 import { isComing, ownStep, sentTo } from '../../lib/duty/ownactions';
-import { pointOf } from '../../lib/geo/geo';
 import { isClosed } from '../../lib/incident/closed';
 import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
 import { openReferrals } from '../../lib/incident/village';
@@ -65,9 +63,8 @@ export class Task {
     const call = callFor(this.incident, this.me);
     return call && callerAt(this.desk.county, call);
   });
-  readonly landmark = $derived(namedLandmark(this.desk.county, this.incident));
   /** Where he is led, if not to the incident's place. */
-  readonly goal = $derived.by(() => this.caller ?? this.searcher.goal ?? pointOf(this.landmark));
+  readonly goal = $derived.by(() => this.caller ?? this.searcher.goal);
 
   /** A small matter that he took in the village, also once a department or the township has it, or after handing up an answer. */
   readonly took = $derived.by(() => {

@@ -70,6 +70,7 @@ export const enClues: Record<keyof typeof zhClues, string> = {
   'chase.ahead': 'Ahead, and within reach by now: {names}',
   'chase.map.beyond': 'ring out of view',
   'map.called': 'Alerted within {far}',
+  'map.moved': 'First reported here',
   'chase.heading': 'heading {heading}',
   'chase.next': 'Next: {name} in about {n} min',
   'chase.next.soon': 'Next: {name} in under a minute',

@@ -133,6 +133,8 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'kind.void': 'Declared void',
   'kind.graded': 'Graded',
   'kind.corrected': 'Corrected',
+  'kind.corrected.upon': 'Corrected upon an answer',
+  'kind.corrected.grade': 'Raised to {grade}',
   'kind.wave': 'Called people, {ring}',
   'kind.wave.continues': 'Sounds again, {ring}',
   'kind.receipts': 'Receipts counted',

@@ -60,7 +60,7 @@ export const dispatch = {
   'correct.ends': 'This category has no alarm: the present alarm will end.',
   'correct.moves': 'People near the new place will hear the alarm at once, and those on their way get the new place.',
   'correct.send': 'Correct it',
-  'correct.told': 'The desk has corrected this: {what}, {place}',
+  'correct.told': 'This was corrected: {what}, {place}',
   'dispatch.widen': 'Widen the alarm',
   'dispatch.widen.title': 'Widen how far?',
   'dispatch.widen.wide': 'Tell the public side too (lifts police-only)',

@@ -52,4 +52,9 @@ export const enReceipt: Record<keyof typeof zhReceipt, string> = {
   'receipt.answers': 'Add or change answers',
   'receipt.rate.later': 'To rate the work, touch Look up and enter the number and the PIN.',
   'receipt.aid': 'Not awake, not breathing? Push on the chest, and do as 120 says',
+  'receipt.uncalled': 'The police post has your report',
+  'receipt.uncalled.more': 'No officer was called to come now',
+  'receipt.moved': 'The place is now {place}',
+  'receipt.moved.back': 'Change it back',
+  'receipt.moved.anew': 'Tell it anew',
 };

@@ -68,6 +68,7 @@ export const zhClues = {
   'chase.ahead': '前方可能已到：{names}',
   'chase.map.beyond': '圈在图外',
   'map.called': '报警范围 {far}',
+  'map.moved': '原报地点',
   'chase.heading': '朝{heading}',
   'chase.next': '下一处：{name} 约 {n} 分钟',
   'chase.next.soon': '下一处：{name} 不到 1 分钟',

@@ -132,6 +132,8 @@ export const zhCommon = {
   'kind.void': '不予受理',
   'kind.graded': '定级',
   'kind.corrected': '更正',
+  'kind.corrected.upon': '已按回答更正',
+  'kind.corrected.grade': '提为{grade}',
   'kind.wave': '呼叫，{ring}',
   'kind.wave.continues': '再次呼叫，{ring}',
   'kind.receipts': '送达统计',

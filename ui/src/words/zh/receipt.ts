@@ -51,4 +51,9 @@ export const zhReceipt = {
   'receipt.answers': '补充、修改',
   'receipt.rate.later': '要评价，请按“查进度”，输入编号和查询码。',
   'receipt.aid': '叫不醒、没呼吸就按压胸口，听 120 的',
+  'receipt.uncalled': '已报给派出所',
+  'receipt.uncalled.more': '现在没有叫民警上门',
+  'receipt.moved': '地点已改到{place}',
+  'receipt.moved.back': '改回去',
+  'receipt.moved.anew': '重说',
 } as const;

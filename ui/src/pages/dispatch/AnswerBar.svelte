@@ -1,0 +1,62 @@
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isSounding } from '../../lib/desk/tones.svelte';
+  import { attentionOf } from '../../lib/talk/channel.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
+  import Bar from '../../parts/Bar.svelte';
+  import DrillMark from '../../parts/DrillMark.svelte';
+  import { categoryWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
+  import { answersToHear, stepWords } from './conclusions';
+  import { inOrder } from './queue';
+  import { whereWords } from './titles';
+
+  // Sounds once for each answer that changes an incident or waits for the desk, and names the gravest until it is opened.
+  const { desk, opened, show }: { desk: Desk; opened: string | undefined; show: (id: string) => void } = $props();
+
+  const attention = $derived(attentionOf(desk));
+  const all = $derived([...desk.county.incidents.values()].flatMap((i) => answersToHear(i, clock.now)));
+  const others = $derived(all.filter((a) => a.by !== desk.session.person?.id));
+  const unread = $derived(attention.unread(others).sort((a, b) => inOrder(a.incident, b.incident)));
+  // The pane of the open incident has its step already.
+  const [first, ...rest] = $derived(unread.filter((a) => !a.open || a.incident.id !== opened));
+
+  // While the browser allows no sound, as just after a reload, the tone waits.
+  $effect(() => {
+    if (desk.sound.locked) return;
+    const fresh = attention.toSound(unread);
+    if (untrack(() => fresh.some((a) => !isSounding(desk, a.incident.id)))) desk.sound.play('sighted');
+  });
+
+  $effect(() => {
+    if (opened) untrack(() => read(opened));
+  });
+
+  const read = (id: string): void => attention.markRead(all.filter((a) => a.incident.id === id));
+
+  function open(id: string): void {
+    read(id);
+    show(id);
+  }
+</script>
+
+{#if first}
+  {@const i = first.incident}
+  <Bar kind="order" role="alert">
+    <button type="button" class="plain" onclick={() => open(i.id)}>
+      {#if i.drill}<DrillMark />{/if}
+      {first.open ? stepWords(first.open, desk.county) : say('kind.corrected.upon')} · {say(`grade.${i.grade}`)} {categoryWords(desk.county.category(i.category), i.category)} · {whereWords(desk, i)}
+      {#if rest.length}· {say('news.others', { n: rest.length })}{/if} ›
+    </button>
+  </Bar>
+{/if}
+
+<style>
+  button[type].plain {
+    flex: 1;
+    padding: 0;
+    color: inherit;
+    text-align: left;
+  }
+</style>
