@@ -5,6 +5,7 @@ import { violations } from './axe.js';
 import { tab } from './column.js';
 import { detail, queue } from './desk.js';
 import { raise } from './front.js';
+import { more } from './phone.js';
 import { answer, receipt, stayAt, type } from './receipt.js';
 import { inSmallCounty, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
@@ -52,12 +53,16 @@ inSmallCounty((seats) => {
     await row.getByText('有人受伤').waitFor();
     await desk.getByRole('alert').getByText(/已按回答更正 · 一级/).waitFor();
     await (await tab(desk, '经过')).getByText(/提为一级.*有没有人受伤：有/).waitFor();
+    await desk.getByRole('banner').getByRole('button', { name: /一级.*交通事故.*柴庄子村/ }).waitFor();
     await shot(desk, 'red');
+    await button(detail(desk), /^签收/).click();
     for (const phone of [wang, lin]) {
       await phone.getByRole('alertdialog').getByText(/点名/).waitFor();
       await phone.getByRole('alertdialog').getByText(/^柴庄子村/).waitFor();
-      await button(phone, '我去').click();
     }
+    await li.post(`/v1/incidents/${id}/events`, { kind: 'assigned', person: 'officer-wang' });
+    await wang.getByRole('alertdialog').getByText('派您去').waitFor();
+    for (const phone of [wang, lin]) await button(phone, '我去').click();
 
     // Four are coming where two are wanted. The desk is told, and the answers do not sound again after a reload.
     await step.getByText(/可以不去：.*高原/).waitFor();
@@ -79,10 +84,11 @@ inSmallCounty((seats) => {
     await people.getByText(/报警已解除/).first().waitFor();
     assert.doesNotMatch((await people.innerText()) + (await row.innerText()), /在路上|答应去/);
     await button(wang, '知道了').click();
+    await button(wang, /交通事故/).first().click();
     await shot(wang, 'stood-down');
-    await wang.getByRole('tab', { name: /^消息/ }).click();
-    await wang.getByRole('textbox').fill('半路遇到救护车');
-    await button(wang, '发送').click();
-    await (await tab(desk, '消息')).getByText('半路遇到救护车').waitFor();
+    const word = await more(wang, '反馈情况');
+    await word.getByRole('textbox').fill('半路遇到救护车');
+    await word.locator('[type=submit]').click();
+    await (await tab(desk, '经过')).getByText('半路遇到救护车').waitFor();
   });
 });

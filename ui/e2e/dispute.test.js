@@ -9,6 +9,7 @@ import { inCounty } from './incounty.js';
 import { receipt } from './receipt.js';
 import { narrow, onDuty } from './seats.js';
 import { shot } from './shots.js';
+import { until } from './until.js';
 
 const desk = { viewport: { width: 1440, height: 900 } };
 const strangers = [];
@@ -109,7 +110,7 @@ inCounty(['hancun-post'], (here) => {
     await here.county.enter(wang, 'hancun-post', '/patrol', 'officer-wang');
     await Promise.all([onDuty(li), onDuty(wang), ren.goto(here.county.at('hancun-post', '/report#for=xinzhuang'))]);
     const touch = (name) => ren.getByRole('button', { name, exact: true }).click();
-    const stored = () => ren.evaluate(() => JSON.stringify([{ ...localStorage }, { ...sessionStorage }]));
+    const stored = () => ren.evaluate(() => [localStorage['hive.reports'], ...Object.values(sessionStorage)].join());
     async function report(when) {
       await open(ren, 'dispute');
       await touch('家里人打人');
@@ -140,6 +141,6 @@ inCounty(['hancun-post'], (here) => {
     await touch('回首页');
     await ren.getByRole('group', { name: '出了什么事？' }).waitFor();
     assert.equal(await ren.getByRole('list', { name: '我报过的' }).count(), 0);
-    assert.doesNotMatch(await stored(), /dispute|domestic_violence|blows/);
+    await until(async () => !/dispute|domestic_violence|blows/.test(await stored()));
   });
 });

@@ -191,7 +191,7 @@
     const beside = scene && ground.some((p) => distance(p, scene) < besideWithin) ? [scene] : [];
     if (ground.length) return steer(() => map?.fitBounds([...ground, ...beside, ...calling].map(drawnAt), { paddingTopLeft: [24, near ? 40 : 84], paddingBottomRight: [24, 32], maxZoom: laneZoom, animate: false }));
     const places = close
-      ? [pointOf(focus.place), focus.chase?.from]
+      ? [pointOf(focus.place), focus.chase?.from, near ? undefined : pointOf(focus.moved_from)]
       : overlay?.places.length && !overview
         ? overlay.places
         : [...county.stations.map((s) => s.place), ...[...county.grids.grids, ...whole.unmapped].map((g) => g.place), ...incidents.map((i) => pointOf(i.place))];

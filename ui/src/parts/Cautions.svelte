@@ -11,5 +11,12 @@
   const said = $derived(i.description?.answers?.[whereQuestion]);
 </script>
 
-{#if i.danger && !has(desk.session.person, policeRoles)}<p class="notice" role="alert"><strong>{say('caution.danger')}</strong></p>{/if}
+{#if i.danger && !has(desk.session.person, policeRoles)}<p class="notice danger" role="alert"><strong>{say('caution.danger')}</strong></p>{/if}
 {#if i.place_unsure}<p class="notice" role="status">{said ? say('caution.place.said', { said }) : say('caution.place')}</p>{/if}
+
+<style>
+  .danger {
+    background: var(--g1-soft);
+    color: var(--g1);
+  }
+</style>

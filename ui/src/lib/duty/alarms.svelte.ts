@@ -289,8 +289,8 @@ export class Alarms {
   #refresh(shown: Shown): void {
     const r = this.ringingFor(shown.id);
     if (!r || JSON.stringify(factsOf(r.frame)) === JSON.stringify(factsOf(shown))) return;
-    r.frame = { ...r.frame, ...factsOf(shown) };
-    this.ringing = [...this.ringing].sort(bySeverity);
+    const corrected = { ...r, frame: { ...r.frame, ...factsOf(shown) } };
+    this.ringing = this.ringing.map((x) => (x === r ? corrected : x)).sort(bySeverity);
     this.#scheduleWrite();
   }
 

@@ -20,7 +20,9 @@
   const others = $derived(all.filter((a) => a.by !== desk.session.person?.id));
   const unread = $derived(attention.unread(others).sort((a, b) => inOrder(a.incident, b.incident)));
   // The pane of the open incident has its step already.
-  const [first, ...rest] = $derived(unread.filter((a) => !a.open || a.incident.id !== opened));
+  const listed = $derived(unread.filter((a) => !a.open || a.incident.id !== opened));
+  const first = $derived(listed[0]);
+  const more = $derived(new Set(listed.map((a) => a.incident.id)).size - 1);
 
   // While the browser allows no sound, as just after a reload, the tone waits.
   $effect(() => {
@@ -47,7 +49,7 @@
     <button type="button" class="plain" onclick={() => open(i.id)}>
       {#if i.drill}<DrillMark />{/if}
       {first.open ? stepWords(first.open, desk.county) : say('kind.corrected.upon')} · {say(`grade.${i.grade}`)} {categoryWords(desk.county.category(i.category), i.category)} · {whereWords(desk, i)}
-      {#if rest.length}· {say('news.others', { n: rest.length })}{/if} ›
+      {#if more}· {say('news.others', { n: more })}{/if} ›
     </button>
   </Bar>
 {/if}

@@ -1,4 +1,4 @@
-import type { Category, Question, Shown } from '../../lib/api/api';
+import type { Category, Line, Question, Shown } from '../../lib/api/api';
 import { factsOf } from '../../lib/api/earlier';
 import { villageReads } from '../../lib/county/categories';
 import type { County } from '../../lib/county/county.svelte';
@@ -31,10 +31,11 @@ export function forPostOf(i: Shown, county: Pick<County, 'category'>): { questio
   return all.filter((a, k) => all.findIndex((b) => b.answer === a.answer) === k);
 }
 
-/** Whether the latest answer says that somebody is hurt. A change of category drops the answers, and its line keeps this one. */
+/** Whether the latest answer says that somebody is hurt. A change of category drops the answers, and the timeline keeps them. */
 export function isHurt(i: Shown): boolean {
   const answer = i.description?.answers?.['hurt'] ?? i.told?.['hurt'];
-  return answer ? answer === 'yes' : factsOf(i).some((l) => l.kind === 'corrected' && l.body?.['hurt']);
+  const said = ({ body = {} }: Line): unknown => body['hurt'] ?? Object.values(body['answers'] ?? {}).includes('hurt');
+  return answer ? answer === 'yes' : factsOf(i).some(said);
 }
 
 /** When and where the person was last seen: the latest sighting, or else what the reporter said. Empty if nobody has said it. */

@@ -100,8 +100,25 @@
   {/if}
 {/snippet}
 
+{#snippet questions()}
+  <FirstAnswers category={pressed} answers={form.answers} client={desk.client} station={where ? visit.station : ''} routing={!led}>
+    {#if !alarm}
+      {@render place()}
+      {#if where && !category?.sealed}
+        <div class="files">
+          <PhotoInput bind:photo />
+          {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
+        </div>
+      {/if}
+    {/if}
+  </FirstAnswers>
+  {#if seals}<StillHappening bind:over={form.over} />{/if}
+{/snippet}
+
 <Sheet title={plainWords(category, led ?? id)} {close}>
   <form onsubmit={submit}>
+    <!-- The answer that changed the form stays in view, with what it asks. -->
+    {#if led}{@render questions()}{/if}
     {#if alarm}
       <label class="choice">
         <input type="checkbox" bind:checked={form.silent} />
@@ -114,18 +131,7 @@
     {:else}
       {@render happened()}
     {/if}
-    <FirstAnswers category={pressed} answers={form.answers} client={desk.client} station={where ? visit.station : ''} routing={!led}>
-      {#if !alarm}
-        {@render place()}
-        {#if where && !category?.sealed}
-          <div class="files">
-            <PhotoInput bind:photo />
-            {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice />{/if}
-          </div>
-        {/if}
-      {/if}
-    </FirstAnswers>
-    {#if seals}<StillHappening bind:over={form.over} />{/if}
+    {#if !led}{@render questions()}{/if}
     {#if bypassesVillage(category, form.answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
     {#if !isUnrouted(category, form.answers)}<button type="submit" class="act">{say('kiosk.confirm.send')}</button>{/if}
   </form>
