@@ -43,7 +43,7 @@ go-test = $(IN_MEMORY) GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empt
 QUICK_GO = $(call go-test,--hide-summary skipped --jsonfile bin/go-quick.json,-short)
 JOURNEYS = cd ui && $(IN_MEMORY) node e2e/run.js
 
-test: build browser $(GOTESTSUM) ## the quick tier: every Go package with -short, the screens' units, six journeys in a browser; ten minutes
+test: build browser $(GOTESTSUM) ## the quick tier: every Go package with -short, the screens' units, seven journeys in a browser; ten minutes
 	$(QUICK_GO)
 	cd ui && npm run --silent test
 	$(JOURNEYS) --quick

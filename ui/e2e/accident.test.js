@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
 import { tab } from './column.js';
-import { detail, queue } from './desk.js';
+import { detail, queue, send } from './desk.js';
 import { raise } from './front.js';
 import { more } from './phone.js';
 import { answer, receipt, stayAt, type } from './receipt.js';
@@ -60,7 +60,7 @@ inSmallCounty((seats) => {
       await phone.getByRole('alertdialog').getByText(/点名/).waitFor();
       await phone.getByRole('alertdialog').getByText(/^柴庄子村/).waitFor();
     }
-    await li.post(`/v1/incidents/${id}/events`, { kind: 'assigned', person: 'officer-wang' });
+    await send(desk, '王强');
     await wang.getByRole('alertdialog').getByText('派您去').waitFor();
     for (const phone of [wang, lin]) await button(phone, '我去').click();
 

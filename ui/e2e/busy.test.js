@@ -105,7 +105,7 @@ inSmallCounty((seats) => {
     await zhao.post(`/v1/incidents/${back}/events`, { kind: 'level_changed', level: 'township', reason: 'beyond' });
     const place = { grid: 'chaizhuangzi', words: '磨坊门口' };
     const quarrel = await raise(resident, 'dispute', place, { note: '两家为停车吵起来了', answers: peaceful('neighbours') });
-    const second = await raise(zhao, 'dispute', place, { source: 'phone', note: '头打破了', answers: { blows: 'hurt', first: 'village' } });
+    const second = await raise(zhao, 'dispute', place, { source: 'phone', note: '把孩子吓哭了', answers: { blows: 'child', first: 'village' } });
     await zhao.post(`/v1/incidents/${second}/events`, { kind: 'merged', into: quarrel });
 
     const accident = await raise(resident, 'traffic', { grid: 'dongying', words: '村南公路' }, { note: '三轮车和轿车剐蹭' });
@@ -170,10 +170,10 @@ inSmallCounty((seats) => {
     await row(desk, '刷单').waitFor();
   });
 
-  test('an injury in a merged report shows, and no villager is proposed for it', long, async () => {
+  test('a child in a merged report shows, and no villager is proposed for it', long, async () => {
     const cadre = await seats.phone('cadre-tian');
-    await row(desk, '为停车').getByText('有人受伤').click();
-    await detail(desk).getByText('有人受伤', { exact: true }).first().waitFor();
+    await row(desk, '为停车').getByText('牵涉孩子').click();
+    await detail(desk).getByText('牵涉孩子', { exact: true }).first().waitFor();
     const card = detail(desk).getByRole('region', { name: '派警' });
     await card.getByText('没有空闲又叫得到的人').waitFor();
     await desk.keyboard.press('d');
@@ -184,7 +184,7 @@ inSmallCounty((seats) => {
     await whom.getByRole('button', { name: '请先选人' }).waitFor();
     await desk.keyboard.press('Escape');
     assert.doesNotMatch(await card.textContent(), /田守业/);
-    await shot(desk, 'busy-injury');
+    await shot(desk, 'busy-child');
     await rows(desk).last().scrollIntoViewIfNeeded();
     await cadre.context().close();
   });
@@ -271,7 +271,7 @@ inSmallCounty((seats) => {
     const answer = late.waitForResponse((r) => r.request().method() === 'POST' && r.url().endsWith('/events'));
     await late.getByRole('dialog').getByRole('button', { name: '确定' }).click();
     assert.ok((await answer).ok());
-    await row(late, '头打破了').waitFor();
+    await row(late, '把孩子吓哭了').waitFor();
     await until(async () => !(await late.evaluate(() => JSON.stringify({ ...sessionStorage }))).includes('不是同一家'));
     await late.context().close();
   });

@@ -140,7 +140,7 @@ inSmallCounty((seats) => {
     await shot(desk, 'step-ambulance');
     await touch('已拨打 120');
     await until(async () => (await one(quarrel)).called?.some((c) => c.service === '120'));
-    await open(/打架.*有人受伤/);
+    await desk.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /打架.*有人受伤/ }).waitFor();
     await li.post(`/v1/incidents/${quarrel}/events`, { kind: 'cancelled', reason: '测试完毕' });
   });
 

@@ -15,10 +15,10 @@ import { parseArgs } from 'node:util';
 import { report } from './report.js';
 
 /**
- * The journeys of `make test`: an abduction to its verdict, an alarm across stations, the red button, a small incident, a post
- * that fails, and a flood. They may need only Chromium, a Chinese font, certutil and openssl.
+ * The journeys of `make test`: an abduction to its verdict, an alarm across stations, the red button, an accident, a small
+ * incident, a post that fails, and a flood. They may need only Chromium, a Chinese font, certutil and openssl.
  */
-const quick = ['founding', 'alarm', 'redbutton', 'settle', 'own', 'warning'];
+const quick = ['founding', 'alarm', 'redbutton', 'accident', 'settle', 'own', 'warning'];
 
 /** These start first, in this order. village, upgrade, health and waiting mostly wait for a station's timers, beside files that compute. */
 const longest = ['village', 'week', 'screens', 'team', 'founding', 'office', 'upgrade', 'people', 'redbutton', 'health', 'busy', 'rules', 'waiting', 'start', 'settle', 'department', 'orders', 'correct', 'mobile', 'awake', 'own', 'duty', 'search', 'desk', 'kiosk', 'words', 'alarm', 'resident'];

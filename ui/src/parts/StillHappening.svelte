@@ -5,7 +5,8 @@
   let { over = $bindable() }: { over: boolean } = $props();
 </script>
 
-<fieldset>
+<!-- It appears under the finger: a double touch on the answer before it must not keep the police away. -->
+<fieldset onclickcapture={(e) => e.detail > 1 && e.preventDefault()}>
   <legend>{say('still.ask')}</legend>
   <label class="choice"><input type="radio" bind:group={over} value={false} />{say('still.now')}</label>
   <label class="choice"><input type="radio" bind:group={over} value={true} />{say('still.over')}</label>
