@@ -28,11 +28,11 @@ const inSight = (control) =>
 /** A place so many kilometres north of the village's kiosk. */
 const north = (km) => ({ ...xinzhuang, lat: xinzhuang.lat + km / 111 });
 
-/** Unanswered alarms of lower grades at the other end of the county, and the day's small matters. */
+/** Unanswered alarms of lower grades at the other end of the county, and the day's small matters. Grade 2 would call the officer. */
 async function openOthers(county) {
   const colleague = await county.as('disp-zhao');
   for (const [k, category] of ['missing', 'missing', 'help', 'traffic', 'fraud', 'dispute', 'public_facility', 'service'].entries()) {
-    await colleague.post('/v1/alerts', { category, place: north(12 + k) });
+    await colleague.post('/v1/alerts', { category, place: north(12 + k), ...(category === 'missing' && { grade: 3 }) });
   }
 }
 

@@ -47,6 +47,7 @@
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     const [words, note] = [form.words.trim(), form.note.trim()];
+    const encloses = !alarm && (photo ?? voice);
     const raised = visit.raise({
       category: id,
       answers: newAnswers(form.answers),
@@ -55,7 +56,7 @@
       ...(alarm && form.silent ? { silent: true } : {}),
       ...(seals && form.over ? { over: true } : {}),
     });
-    if (!alarm && (photo ?? voice)) void enclose(raised, photo, voice);
+    if (encloses) void enclose(raised, photo, voice);
     draft.sent(raised);
   }
 
