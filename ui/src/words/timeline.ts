@@ -61,8 +61,6 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
       return say('kind.assigned', { person: personName(text(body['person'])) });
     case 'transferred':
       return say(line.by ? 'kind.transferred' : 'kind.transferred.directory', { cell: cellName(text(body['to'])) });
-    case 'corrected':
-      return say(body['upon'] ? 'kind.corrected.upon' : 'kind.corrected');
     case 'level_changed':
       return say('kind.level_changed', { level: sayName('level', text(body['level'])) });
     case 'village_found':
@@ -182,8 +180,8 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (line.kind === 'way_given') parts.push(wayWords({ travel: text(body['travel']), heading: text(body['heading']) }) || say('way.unknown'));
   if (line.kind === 'last_seen') parts.push(`${dayOf(text(body['at'])).slice(5)} ${hourOf(text(body['at']))}`);
   if ((line.kind === 'last_seen' || line.kind === 'meeting_set') && body['place']) parts.push(where(body['place']));
-  if (line.kind === 'corrected') parts.unshift(body['category'] ? categoryWords(c, text(body['category'])) : '', body['place'] ? placeWords(body['place'], gridName) : '');
-  if (line.kind === 'corrected' && body['upon'] && !body['category'] && body['grade']) parts.unshift(say('kind.corrected.grade', { grade: say(`grade.${body['grade'] as Grade}`) }));
+  if (line.kind === 'corrected' || line.kind === 'concluded') parts.unshift(body['category'] ? categoryWords(c, text(body['category'])) : '', body['place'] ? placeWords(body['place'], gridName) : '');
+  if (line.kind === 'concluded' && !body['category'] && body['grade']) parts.unshift(say('kind.concluded.grade', { grade: say(`grade.${body['grade'] as Grade}`) }));
   const card = body['card'] as { what?: string } | undefined;
   if (line.kind === 'card_updated') parts.push(text(card?.what));
   return parts.filter(Boolean).join(' · ');

@@ -22,13 +22,10 @@ const maxNote = 2000
 func (in Intake) byAnswers(r Report) (Report, alerts.Grade) {
 	rules := in.station.Rules()
 	category, grade := alerts.RaisedAs(rules, r.Category, r.Answers)
-	first := rules.Categories[r.Category]
-	if r.Grade == first.Grade && grade != first.Grade { // a form sends the grade that it has proposed
-		r.Grade = 0
-	}
 	if category == r.Category {
 		return r, grade
 	}
+	first := rules.Categories[r.Category]
 	if note := strings.TrimSpace(r.Note + " " + first.AnswersInWords(rules.ValidAnswers(r.Category, r.Answers))); utf8.RuneCountInString(note) <= maxNote {
 		r.Note = note
 	}

@@ -96,7 +96,7 @@ func (in Intake) Raise(ctx context.Context, by alerts.Subject, clientID string, 
 		a.raised.Grade = grade
 	}
 	if r.Over && in.station.Rules().Categories[r.Category].Sealed {
-		a.raised.Ring = 0
+		a.raised.Ring, a.raised.Wanted = 0, 0
 	}
 	ring, joins := a.raised.Ring, in.mayJoin(a, r.Into)
 	if joins {

@@ -48,7 +48,7 @@
   <Bar kind="order" role="alert">
     <button type="button" class="plain" onclick={() => open(i.id)}>
       {#if i.drill}<DrillMark />{/if}
-      {first.open ? stepWords(first.open, desk.county) : say('kind.corrected.upon')} · {say(`grade.${i.grade}`)} {categoryWords(desk.county.category(i.category), i.category)} · {whereWords(desk, i)}
+      {first.open ? stepWords(first.open, desk.county) : say('kind.concluded')} · {say(`grade.${i.grade}`)} {categoryWords(desk.county.category(i.category), i.category)} · {whereWords(desk, i)}
       {#if more}· {say('news.others', { n: more })}{/if} ›
     </button>
   </Bar>

@@ -57,7 +57,7 @@ export interface Heard {
 export function answersToHear(i: Shown, now: number): Heard[] {
   if (isClosed(i)) return [];
   const heard = (event: string): Heard => ({ event, incident: i, by: lineOf(i, event)?.by });
-  const counts = (l: Line): boolean => l.kind === 'corrected' && (l.verdict === 'accepted' || Boolean(l.provisional)) && now - Date.parse(l.at) < newsFor;
+  const counts = (l: Line): boolean => l.kind === 'concluded' && (l.verdict === 'accepted' || Boolean(l.provisional)) && now - Date.parse(l.at) < newsFor;
   const followed = (i.timeline ?? []).filter(counts).flatMap((l) => (typeof l.body?.['upon'] === 'string' ? heard(l.body['upon']) : []));
   const all = [...openConclusions(i, now).map((open) => ({ ...heard(open.upon), open })), ...followed];
   return all.filter((a, k) => all.findIndex((b) => b.event === a.event) === k);

@@ -13,7 +13,7 @@ export const departments = {
   'refer.step.unstaffed': 'nobody there can deal with it; returned automatically',
   'refer.withdrawn': 'taken back, because the category was corrected',
   'refer.unstaffed': 'nobody in the register serves this place; telephone them',
-  'kind.relieved.department': '{department} no longer deals with it: it has nobody, or the category was corrected',
+  'kind.relieved.department': '{department} no longer deals with it: it has nobody, or the category or an answer was corrected',
   'unattended.unstaffed': 'Its department has nobody: send somebody else',
   'refer.leads': 'leads',
   'refer.assists': 'assists',

@@ -66,6 +66,7 @@ export const history = {
   'past.confirmed': 'Confirmed as true',
   'past.registered': 'Registered, or void',
   'past.graded': 'Graded',
+  'past.concluded': 'Corrected upon an answer',
   'past.corrected': 'Category or place corrected',
   'past.wave': 'Alarm sent or widened',
   'past.receipts': 'Receipts',

@@ -13,7 +13,7 @@ export const departments = {
   'refer.step.unstaffed': '该部门现无人办理，已自动退回',
   'refer.withdrawn': '类别已更正，已自动收回',
   'refer.unstaffed': '名册里没有人管这里，请打电话',
-  'kind.relieved.department': '{department}不再办理：现无人办理，或类别已更正',
+  'kind.relieved.department': '{department}不再办理：现无人办理，或类别、回答已更正',
   'unattended.unstaffed': '部门无人办理，请改派',
   'refer.leads': '主办',
   'refer.assists': '协办',

@@ -65,6 +65,7 @@ export const history = {
   'past.confirmed': '核实属实',
   'past.registered': '签收',
   'past.graded': '定级',
+  'past.concluded': '按回答更正',
   'past.corrected': '更正类别或地点',
   'past.wave': '发出报警',
   'past.receipts': '送达统计',
