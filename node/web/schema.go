@@ -78,7 +78,7 @@ func (evidenceForm) Schema(huma.Registry) *huma.Schema {
 
 // Schema implements huma.SchemaProvider.
 func (kindForm) Schema(huma.Registry) *huma.Schema {
-	return oneOf(append([]alerts.Kind{alerts.KindRaised, alerts.KindReceipts, alerts.KindMigrationAcked, alerts.KindEscalated, alerts.KindStreetFound, alerts.KindVillageFound, alerts.KindRelieved, alerts.KindIncidentRead}, actionKinds...))
+	return oneOf(append([]alerts.Kind{alerts.KindRaised, alerts.KindReceipts, alerts.KindMigrationAcked, alerts.KindEscalated, alerts.KindStreetFound, alerts.KindVillageFound, alerts.KindRelieved, alerts.KindConcluded, alerts.KindIncidentRead}, actionKinds...))
 }
 
 // Schema implements huma.SchemaProvider.
