@@ -531,9 +531,9 @@ categories:
         choices:
           - {id: 'no', name: {zh: 没有, en: 'No'}}
           - {id: 'yes', name: {zh: 动手或扬言, en: Blows or threats}}
+          - {id: home, name: {zh: 家里人打人, en: Violence at home}} # before hurt: only one can be chosen, and this one seals
           - {id: hurt, name: {zh: 有人受伤, en: Somebody is hurt}}
           - {id: child, name: {zh: 牵涉孩子, en: A child is concerned}}
-          - {id: home, name: {zh: 家里人打人, en: Violence at home}}
           - {id: again, name: {zh: 同一件事又来报, en: The same matter again}}
           - {id: unknown, name: {zh: 不清楚, en: Not known}}
         post: ['yes', hurt, child, home, again, unknown]

@@ -82,7 +82,7 @@ inSmallCounty((seats) => {
     for (const phone of [wang, lin]) await phone.getByText(/请回吧/).waitFor();
     const people = await tab(desk, '人');
     await people.getByText(/报警已解除/).first().waitFor();
-    assert.doesNotMatch((await people.innerText()) + (await row.innerText()), /在路上|答应去/);
+    assert.doesNotMatch((await detail(desk).innerText()) + (await row.innerText()), /在路上|答应去|还缺/);
     await button(wang, '知道了').click();
     await button(wang, /交通事故/).first().click();
     await shot(wang, 'stood-down');

@@ -119,6 +119,9 @@ inSmallCounty((seats) => {
     await Promise.all([shot(desk, 'step-unplaced'), shot(lin, 'cautions-open')]);
     await touch('地点没错');
     await lin.getByText('地点还不准').waitFor({ state: 'detached' });
+    await lin.getByRole('alert').filter({ hasText: '这件事有更正：现场有危险' }).getByRole('button').click();
+    await ren.post(`/v1/incidents/${ill}/events`, { kind: 'described', answers: { danger: 'no' } });
+    await lin.getByRole('alert').filter({ hasText: '这件事有更正：一级' }).getByRole('button').click();
     await ren.post(`/v1/incidents/${ill}/events`, { kind: 'described', answers: { where: '南石村' } });
     await step.getByText('地点应改到南石村').waitFor();
     await touch('就这样改');

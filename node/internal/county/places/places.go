@@ -6,6 +6,7 @@
 package places
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -20,6 +21,9 @@ const (
 	// spotRadius is that of a school, an enterprise or a landmark.
 	spotRadius = 150
 )
+
+// opening is what people say before the name: 就在…, or 不是西柳村，是….
+var opening = regexp.MustCompile(`^(不[是在][^是在]*[是在]|[就是在])在?`)
 
 // County is what this package needs of the county in force.
 type County interface {
@@ -51,8 +55,7 @@ type name struct {
 func (n name) covers(p *alerts.Point) bool { return p != nil && n.at.Point.Distance(*p) <= n.at.Radius }
 
 func (f finder) Find(words string, near alerts.Place) (alerts.Place, bool) {
-	t, said := f.Territory(), strings.Join(strings.Fields(words), "")
-	said = strings.TrimPrefix(strings.TrimPrefix(said, "就"), "在")
+	t, said := f.Territory(), opening.ReplaceAllString(strings.Join(strings.Fields(words), ""), "")
 	names := f.names()
 	found, rest, ok := leading(names, said)
 	if !ok { // the speaker leaves out the name of his own village

@@ -44,6 +44,8 @@ func TestWordsNameAPlaceOnlyIfTheyBeginWithOneKnownName(t *testing.T) {
 	for words, want := range map[string]*alerts.Point{
 		"南石村后街第三家":   at(116.51, 39.337),
 		"就在 南石村":     at(116.51, 39.337),
+		"不是东营村，是南石村": at(116.51, 39.337),
+		"不是南石村":      nil,
 		"南石3组":       at(116.51, 39.337),
 		"韩村镇南石村":     at(116.51, 39.337),
 		"南石村口往北":     at(116.508, 39.333),

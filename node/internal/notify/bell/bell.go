@@ -108,14 +108,17 @@ func RefusesCall(i *alerts.Incident, who alerts.PersonID, key string) bool {
 // SupportOver reports whether nobody in i needs support any more. Its alarm may go on.
 func (b *Bell) SupportOver(i *alerts.Incident) bool { return i.MergeTarget(b.View.Shown).SupportOver() }
 
-// Revision changes when an incident's category or place is corrected.
-func Revision(i *alerts.Incident) string {
+// Revision changes when an incident's category or place is corrected, and when it is said to be dangerous there.
+func Revision(i *alerts.Incident) (revision string) {
+	if alerts.Dangerous(i) {
+		revision = "!"
+	}
 	if at := i.Raised.Place.Point; at != nil && i.Original != nil {
 		if was := i.Original; was.Category != i.Raised.Category || was.Place.Point == nil || *was.Place.Point != *at {
-			return alerts.Hash(sha256.Sum256(fmt.Append(nil, i.Raised.Category, *at))).Short()
+			revision += alerts.Hash(sha256.Sum256(fmt.Append(nil, i.Raised.Category, *at))).Short()
 		}
 	}
-	return ""
+	return revision
 }
 
 // Ending is why somebody who was summoned is not needed any more, in the words that he is sent.

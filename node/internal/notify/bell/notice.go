@@ -1,6 +1,7 @@
 package bell
 
 import (
+	"cmp"
 	"strings"
 
 	"hivemesh/alerts"
@@ -24,6 +25,7 @@ const Going = "已记下您前往，注意安全。具体地点请看巡防页�
 type Notice struct {
 	Mark   string
 	What   string // and where
+	Danger string // the sentence with which Advice begins where it is dangerous
 	Advice string // what to do and what not, in whole sentences; may be empty
 }
 
@@ -58,7 +60,7 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 		}
 	}
 	if alerts.Dangerous(i) {
-		n.Advice = keepAway + n.Advice
+		n.Danger, n.Advice = keepAway, keepAway+n.Advice
 	}
 	if i.Unconfirmed() {
 		n.Advice = "待核实。" + n.Advice
@@ -93,5 +95,7 @@ func (n Notice) Asking(why Reason) string {
 	return n.Mark + words[why] + n.What
 }
 
-// Correction is the title of a message about a corrected category or place.
-func (n Notice) Correction() string { return n.Mark + "事由或地点已更正：" + n.What }
+// Correction is the title of a message about a corrected category or place, or about danger.
+func (n Notice) Correction() string {
+	return n.Mark + cmp.Or(n.Danger, "事由或地点已更正：") + n.What
+}

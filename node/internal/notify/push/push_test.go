@@ -273,8 +273,14 @@ func TestACorrectionIsPushedAndTellsNoMoreThanIsAllowed(t *testing.T) {
 		}
 		correct(&alerts.Corrected{Place: &alerts.Place{Grid: "zhangyong", Point: p.County.PlaceOf("zhangyong")}})
 		p.shows("【蜂巢报警】事由或地点已更正：附近发生火情（张永村）")
+		correct(&alerts.Corrected{Category: "emergency"})
+		p.shows("【蜂巢报警】事由或地点已更正：附近有人病了")
+		if _, err := p.Door.Do(p.t.Context(), alerts.Subject{Person: "disp-li"}, in, "", nil, &alerts.Described{Answers: map[string]string{"danger": "yes"}}); err != nil {
+			p.t.Fatal(err)
+		}
+		p.shows("【蜂巢报警】现场还有危险，先别靠近。附近有人病了")
 		correct(&alerts.Corrected{Category: "domestic_violence"})
-		p.shows("【蜂巢报警】附近发生火情（张永村） 报警已解除")
+		p.shows("【蜂巢报警】附近有人病了、伤了或遇到危险（张永村） 报警已解除")
 	})
 }
 

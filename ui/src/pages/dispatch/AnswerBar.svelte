@@ -12,13 +12,13 @@
   import { inOrder } from './queue';
   import { whereWords } from './titles';
 
-  // Sounds once for each answer that changes an incident or waits for the desk, and names the gravest until it is opened.
+  // Sounds once for each answer that changes an incident or waits for the desk, and names one until it is opened: first those that wait.
   const { desk, opened, show }: { desk: Desk; opened: string | undefined; show: (id: string) => void } = $props();
 
   const attention = $derived(attentionOf(desk));
   const all = $derived([...desk.county.incidents.values()].flatMap((i) => answersToHear(i, clock.now)));
   const others = $derived(all.filter((a) => a.by !== desk.session.person?.id));
-  const unread = $derived(attention.unread(others).sort((a, b) => inOrder(a.incident, b.incident)));
+  const unread = $derived(attention.unread(others).sort((a, b) => Number(!a.open) - Number(!b.open) || inOrder(a.incident, b.incident)));
   // The pane of the open incident has its step already.
   const listed = $derived(unread.filter((a) => !a.open || a.incident.id !== opened));
   const first = $derived(listed[0]);

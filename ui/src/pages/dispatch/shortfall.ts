@@ -22,7 +22,8 @@ export const isWithDepartment = (i: Shown): boolean => (i.departments ?? []).som
 /** aside: it is not the desk's to find people. */
 export function shortfallOf(i: Shown, candidates: Candidates | undefined, aside: boolean): Shortfall {
   const done = Boolean(i.claimed) && !closingLacks(i).length;
-  const needsNobody = !i.alarm.open && (isWithDepartment(i) || done);
+  const stoodDown = i.alarm.ended_by_kind === 'stood_down' && !i.round;
+  const needsNobody = !i.alarm.open && (isWithDepartment(i) || done || stoodDown);
   if (aside || needsNobody) return { needs: [], outOfReach: [], heads: 0, mediator: false };
   const outOfReach = i.alarm.open ? (candidates?.out_of_reach ?? []) : [];
   const heads = Math.max(0, i.wanted - i.coming);

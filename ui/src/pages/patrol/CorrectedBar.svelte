@@ -9,13 +9,13 @@
   import { say } from '../../words/words.svelte';
   import { whereWords } from '../../lib/desk/where';
 
-  // Tells somebody who is on his way, with a tone, that what it is or where was corrected, by the desk or upon an answer.
+  // Tells somebody who is on his way, with a tone, that what it is, how bad or where has changed, or that it is dangerous there.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   const key = $derived(`hive.corrected.${desk.session.person?.id}.${i.id}`);
   /** A station of an earlier release gives only the time, which changes when the correction is recorded. */
-  const latest = $derived(i.correction ?? i.corrected_at ?? '');
-  /** The correction that the person knew on setting out, or has dismissed since. Empty: none. Null: he has not set out. */
+  const latest = $derived([i.correction ?? i.corrected_at, i.grade, i.danger].join());
+  /** What the person knew on setting out, or has dismissed since. Empty: not the latest. Null: he has not set out. */
   let known = $derived(tab.read(key));
   const step = $derived(ownStep(desk, i));
   const unread = $derived(known !== null && known !== latest ? latest : '');
@@ -38,8 +38,9 @@
 </script>
 
 {#if unread}
+  {@const what = `${say(`grade.${i.grade}`)} ${categoryWords(desk.county.category(i.category), i.category)}`}
   <Bar kind="stale" role="alert" rank="order">
-    <span>{say('correct.told', { what: categoryWords(desk.county.category(i.category), i.category), place: whereWords(desk, i.place) })}</span>
+    <span>{say('correct.told', { what: i.danger ? say('correct.danger', { what }) : what, place: whereWords(desk, i.place) })}</span>
     <button type="button" onclick={() => remember(unread)}>{say('app.ok')}</button>
   </Bar>
 {/if}

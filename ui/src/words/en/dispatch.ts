@@ -60,6 +60,7 @@ export const dispatch = {
   'correct.ends': 'This category has no alarm: the present alarm will end.',
   'correct.moves': 'People near the new place will hear the alarm at once, and those on their way get the new place.',
   'correct.send': 'Correct it',
+  'correct.danger': 'it is dangerous there, {what}',
   'correct.told': 'This was corrected: {what}, {place}',
   'dispatch.widen': 'Widen the alarm',
   'dispatch.widen.title': 'Widen how far?',

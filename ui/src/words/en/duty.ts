@@ -101,6 +101,6 @@ export const duty = {
   'kind.relieved': '{person} no longer works on it: has left, or it is no longer for the village',
   'kind.relieved.chosen': 'The chosen mediator {person} has left; the others in the village are asked',
   'unattended.left': 'Whoever had it cannot go on: send somebody else',
-  'released.enough': 'enough are coming, need not go (told by the system)',
+  'released.enough': 'enough are coming, need not go',
   'released.over': 'the alarm had ended (noted by the system)',
 };

@@ -61,6 +61,7 @@ export const dispatch = {
   'correct.ends': '这一类没有报警：现在的报警将解除。',
   'correct.moves': '新地点附近的人会立即听到报警，已在路上的人会收到新地点。',
   'correct.send': '确认更正',
+  'correct.danger': '现场有危险，{what}',
   'correct.told': '这件事有更正：{what}，{place}',
   'dispatch.widen': '扩大',
   'dispatch.widen.title': '扩大到多远？',

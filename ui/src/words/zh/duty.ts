@@ -102,6 +102,6 @@ export const duty = {
   'kind.relieved': '{person} 不再办理：已离岗，或此事不再由村里办',
   'kind.relieved.chosen': '所选调解员 {person} 已离岗，改问村里其他人',
   'unattended.left': '原经办人不能再办，请改派',
-  'released.enough': '人手已够，不必前往（系统通知）',
+  'released.enough': '人手已够，不必前往',
   'released.over': '原报警已解除（系统记录）',
 } as const;
