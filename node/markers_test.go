@@ -108,7 +108,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"published":    "words answer code", // bulletin_test.go follows its words
 	"street_found": "street name", "village_found": "name",
 
-	"concluded": "category place reason card", // of the rules and the territory, and held like those of corrected
+	"concluded": "category reason", // words of the rules, held like those of corrected
 
 	"found_reported": "", "end_withdrawn": "", "end_declined": "", "call_waived": "",
 
