@@ -82,7 +82,7 @@ const absent = "<nil>"
 var inNanshi = []float64{116.51045, 39.33712}
 
 func TestAnAccidentFollowsWhatIsToldLater(t *testing.T) {
-	inSmallCounty(t, votersAndBox, func(m *mesh) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		m.screen("disp-li", post, nil) // stations say who is connected only while a desk looks
 		officer, neighbour := m.screen("officer-wang", post, nil), m.screen("vol-guo", zhangyong, inNanshi)
 		r := m.atKiosk(map[string]any{"category": "traffic"})
