@@ -135,7 +135,7 @@ func (a assignments) apply(e line) {
 		if b.Step == alerts.KindDeclined || b.Step == alerts.KindReleased {
 			delete(a.to[in], e.Event.Actor)
 		}
-	case *alerts.Resolved, *alerts.Cancelled:
+	case *alerts.Resolved, *alerts.Cancelled, *alerts.StoodDown:
 		delete(a.to, in)
 	case *alerts.Registered:
 		if b.Void {
