@@ -36,6 +36,9 @@ func eventOf(in alerts.IncidentID, actor alerts.PersonID, b alerts.Body) alerts.
 func TestAReleaseInTheNewCellFrees(t *testing.T) {
 	for released, fine := range map[int]bool{110: true, 130: false} {
 		h := honest(t)
+		for s := range h.Final { // the stand-down would free him too
+			h.hold(s, func(f *Held) { f.Entries[5].Verdict.Code = alerts.Stale })
+		}
 		h.transfer("d", true)
 		h.add("d", released, alerts.Accepted, eventOf(incidentID, "off", &alerts.Responded{Step: alerts.KindReleased}))
 		h.Samples = append(h.Samples, Sample{At: h.Healed, Station: far, Cell: "d", Index: 6}) // the incident has arrived
