@@ -53,6 +53,7 @@ inSmallCounty((seats) => {
     await row.getByText('有人受伤').waitFor();
     await desk.getByRole('alert').getByText(/已按回答更正 · 一级/).waitFor();
     await (await tab(desk, '经过')).getByText(/提为一级.*有没有人受伤：有/).waitFor();
+    assert.equal(await (await tab(desk, '经过')).getByText('已按回答更正').count(), 3);
     await desk.getByRole('banner').getByRole('button', { name: /一级.*交通事故.*柴庄子村/ }).waitFor();
     await shot(desk, 'red');
     await button(detail(desk), /^签收/).click();

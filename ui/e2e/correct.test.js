@@ -140,6 +140,7 @@ inSmallCounty((seats) => {
     assert.deepEqual(await violations(desk), []);
     await touch('就这样改');
     await step.getByText('请打 120 救伤者').waitFor();
+    await detail(desk).getByText('更正', { exact: true }).waitFor();
     await shot(desk, 'step-ambulance');
     await touch('已拨打 120');
     await until(async () => (await one(quarrel)).called?.some((c) => c.service === '120'));

@@ -129,6 +129,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'unmerged':
     case 'raised':
     case 'graded':
+    case 'corrected':
+    case 'concluded':
     case 'receipts':
     case 'card_updated':
     case 'note':
