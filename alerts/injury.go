@@ -15,7 +15,7 @@ func hurt(i *Incident) (told Hash, is bool) {
 	if i.Description != nil && i.Description.Answers[askHurt] == answerYes {
 		return i.Facts.described[askHurt].event, true
 	}
-	_, denied := i.Facts.described[askHurt]
+	denied := i.Facts.described[askHurt].answer == answerNo
 	for _, report := range append([]*Incident{i}, i.MergedIncidents...) {
 		by := "" // the question whose answer says so
 		for k := range report.Log {

@@ -107,6 +107,8 @@ func TestAnAccidentFollowsWhatIsToldLater(t *testing.T) {
 		r.shows(map[string]string{"grade": "1", "unfilled": "first_aid…", "coming": "2", "status": "handling"})
 		m.eventually(20*time.Second, "a first-aider is called by name", func() bool { return r.at(post).CalledByName("vol-lin") > 0 })
 		officer.hears(r.id, 5*time.Second)
+		r.tells("hurt", "unknown") // only a no takes an injury back
+		r.shows(map[string]string{"description": "hurt:unknown…", "unfilled": "first_aid…"})
 		for _, who := range []string{"officer-wang", "vol-lin"} {
 			m.do(post, who, r.id, map[string]any{"kind": "accepted"})
 		}
