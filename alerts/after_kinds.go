@@ -140,7 +140,7 @@ func (*Judged) contents() contents { return contents{} }
 
 func (*Judged) apply(i *Incident, _ Line, ref Ref) { i.countVerdicts(ref) }
 
-// Reopened (重办) reopens an incident whose work had ended.
+// Reopened (重办) reopens an incident whose work had ended. With the reason ReasonMistake it undoes an ending, and is no 重办.
 type Reopened struct {
 	Reason string `cbor:"1,keyasint" json:"reason" held:"posts"`
 }
@@ -152,7 +152,13 @@ func (b *Reopened) check(p *problems) { p.required("reason", b.Reason, maxLine) 
 
 func (b *Reopened) contents() contents { return contents{words: []string{b.Reason}} }
 
-func (*Reopened) apply(i *Incident, _ Line, ref Ref) { i.reopen(ref) }
+func (b *Reopened) apply(i *Incident, _ Line, ref Ref) {
+	if b.Reason == ReasonMistake && !i.Status.Closed() { // undoneBy has taken the ending out
+		i.stopTimers() // their people were told that they had ended
+		return
+	}
+	i.reopen(ref)
+}
 
 // Archived (归档) archives an incident that needs no more work.
 type Archived struct{}

@@ -94,6 +94,8 @@ func (r *Rules) waveFor(i *Incident, who *Listener, heard int) *Wave {
 func (i *Incident) insists(w *Wave, p PersonID, heard int) bool {
 	answer, spare := i.ReleasedAsSurplus(p)
 	switch {
+	case w.Continues && wentElsewhere(i, answer):
+		return false
 	case w.Continues && i.calledSince(w, p):
 		return true
 	case !answer.Event.IsZero() && !(answer.releasedByRule() && i.calledSince(w, p)):

@@ -104,7 +104,9 @@ func (r *Rules) postMayDecide(k Kind, in *Incident) bool {
 	case KindJudged:
 		return in.awaitsCount()
 	case KindCancelled:
-		return in.EndsWithSilence() || in.IsTrouble()
+		return in.EndsWithSilence() || in.IsTrouble() || entryWithdrawn(in)
+	case KindReopened:
+		return mistakenEnd(in) != nil
 	}
 	return false
 }

@@ -151,7 +151,7 @@ func (r *Rules) SummonsFor(i *Incident, who Listener, now time.Time) (s Summons,
 	named, wave := i.CalledByName(who.Person), r.OwedWave(i, who)
 	if _, answered := i.Answers[who.Person]; answered {
 		again := wave > 0 && slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Number == wave && w.Continues && i.calledSince(&w, who.Person) })
-		if !again {
+		if !again || wentElsewhere(i, i.Answers[who.Person]) {
 			wave = 0
 		}
 		wave = max(wave, r.CalledAgainWave(i, who))

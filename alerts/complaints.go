@@ -80,8 +80,14 @@ func (i *Incident) withoutComplaints(lines []ShownLine) []ShownLine {
 			continue // notes from one shift to the next
 		case *FollowedUp:
 			l.Body = &FollowedUp{Reached: b.Reached, GivenUp: b.GivenUp}
+		case *TakenBack:
+			if b.What == KindRated {
+				continue
+			}
 		case *Reopened:
-			l.Body = &Reopened{}
+			if b.Reason != ReasonMistake {
+				l.Body = &Reopened{}
+			}
 		}
 		out = append(out, *l)
 	}

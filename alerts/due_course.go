@@ -9,13 +9,16 @@ import (
 // the dispatcher at work.
 var dayClocks = []ClockName{ClockDepartment, ClockClose, ClockDue, ClockVerify, ClockFollowUp}
 
-// DueCourseEvent returns the event that a station makes by itself at now, if one is due: it ends an expired test, refers
-// an incident by the rules, resolves what a village or a department has settled, passes on what a village has not, puts an incident
+// DueCourseEvent returns the event that a station makes by itself at now, if one is due: it reverses a slip, ends an expired test,
+// refers an incident by the rules, resolves what a village or a department has settled, passes on what a village has not, puts an incident
 // under supervision when a day clock runs out, waives a follow-up call, counts verdicts, or archives it.
 // Merged incidents follow the one they were merged into.
 func (r *Rules) DueCourseEvent(i *Incident, now time.Time) (Body, bool) {
 	if i.Migrated != nil || i.Status == StatusMerged || i.Status == StatusArchived {
 		return nil, false
+	}
+	if body := DueReversal(i); body != nil {
+		return body, true
 	}
 	if body := r.dueTestEnd(i, now); body != nil {
 		return body, true
@@ -92,6 +95,9 @@ func (i *Incident) supervisedSince(t time.Time) bool {
 func (r *Rules) nextCourseCheck(i *Incident, clocks []Clock) (until time.Time) {
 	if i.Migrated != nil || i.Status == StatusMerged || i.Status == StatusArchived {
 		return until
+	}
+	if DueReversal(i) != nil {
+		return i.Log[0].At
 	}
 	if end, over := i.finishedAt(); over {
 		return r.archiveAt(i, end)

@@ -115,10 +115,13 @@ type Verdict struct {
 	Code    Code     `cbor:"1,keyasint" json:"code"` // Accepted, or the reason for refusing
 	Lost    *Ref     `cbor:"2,keyasint,omitempty" json:"lost,omitempty"`
 	Missing []string `cbor:"3,keyasint,omitempty" json:"missing,omitempty"` // Lacking: what the category requires
+
+	// Undone is set by the fold on an accepted line that was taken back since. The record does not have it.
+	Undone bool `cbor:"-" json:"undone,omitempty"`
 }
 
 // Accepted reports whether the event counts.
-func (v Verdict) Accepted() bool { return v.Code == Accepted }
+func (v Verdict) Accepted() bool { return v.Code == Accepted && !v.Undone }
 
 // Code is the result of judging an event. Events judged Duplicate or Parked are not recorded.
 type Code string
@@ -144,6 +147,9 @@ const (
 	Unsuited  Code = "unsuited"   // the person sent may not handle this category (Missing: who may)
 	Unknown   Code = "unknown"    // unknown to this version
 )
+
+// undone stands in a timeline for the verdict of a line that was taken back.
+const undone Code = "undone"
 
 // Entry is one recorded event, with its verdict.
 type Entry struct {

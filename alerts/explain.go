@@ -7,6 +7,9 @@ import (
 
 // Explain returns a sentence that tells the maker of a refused event why it was refused.
 func (r *Rules) Explain(e Event, v Verdict) string {
+	if e.Kind == KindTakenBack && (v.Code == Stands || v.Code == NotOpen || v.Code == Forbidden) {
+		return "this cannot be taken back: it is somebody else's, is no longer in effect, or somebody has acted on it"
+	}
 	switch v.Code {
 	case Stale:
 		return "another decision on the " + string(FieldOf(e.Kind)) + " came first; look at it and decide again"

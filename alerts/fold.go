@@ -48,6 +48,15 @@ func (i *Incident) add(l Line) {
 		i.MigratedFrom = cloned(i.MigratedFrom)
 		i.MigratedFrom[c.From] = max(i.MigratedFrom[c.From], c.Index)
 	}
+	l.Verdict.Undone = false // the entry may come from another fold
+	if events := undoneBy(i, &l); len(events) > 0 {
+		*i = foldedWithout(i, events)
+	}
+	foldLine(i, l)
+}
+
+// foldLine appends a line and applies it.
+func foldLine(i *Incident, l Line) {
 	i.Log = append(i.Log, l)
 	i.Heads = nextHeads(i.Heads, l.Event)
 	ref := refOf(l)

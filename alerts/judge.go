@@ -59,6 +59,9 @@ func (r *Rules) judge(i *Incident, e Event, by ActorContext, s *State, partial b
 	}
 	i = s.combined(i)
 	if r.denied(e.authorizedAs(), e.Actor, by, i) != nil && !s.isMergedReporter(i, e) {
+		if _, back := i.lineWhere(func(l *Line) bool { return l.Event.Kind == KindTakenBack }); back != nil && e.Actor == "" && by.Kind.Trusted() {
+			return Verdict{Code: Stale, Lost: new(refOf(*back))} // it may rest on that slip; after Forbidden no station would try again
+		}
 		return Verdict{Code: Forbidden}
 	}
 	if w, ok := e.Body.(*WaveCalled); ok {
@@ -139,7 +142,7 @@ func sameAction(log []Line, e Event) *Ref {
 		return nil
 	}
 	for k := range log {
-		if l := &log[k]; l.Event.Client == e.Client && l.Event.Actor == e.Actor && l.Event.Kind == e.Kind && l.Verdict.Accepted() {
+		if l := &log[k]; l.Event.Client == e.Client && l.Event.Actor == e.Actor && l.Event.Kind == e.Kind && l.Verdict.Code == Accepted { // also if it was taken back
 			ref := refOf(*l)
 			return &ref
 		}

@@ -1,5 +1,7 @@
 package alerts
 
+import "slices"
+
 // judgeCourse checks the rules about handling an incident: the category's template, and that nobody checks their own
 // work. partial says that this station holds only the countywide events.
 func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, partial bool) Verdict {
@@ -17,6 +19,9 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 	case *Rated:
 		if old := i.rated(b.Party); old != nil && !s.replacesRating(i, e.Actor, b.Party) {
 			return Verdict{Code: Stands, Lost: &old.Ref}
+		}
+		if before := RatedBefore(i, b.Party, e.Actor); before != "" && slices.Index(satisfactions, b.Satisfaction) > slices.Index(satisfactions, before) {
+			return Verdict{Code: Lacking, Missing: []string{"satisfaction: not above " + string(before)}}
 		}
 		if s.isMergedReporter(i, e) {
 			break
@@ -80,6 +85,12 @@ func (r *Rules) judgeCourse(i *Incident, e Event, by ActorContext, s *State, par
 	case *Resolved:
 		if e.Actor == "" && !r.IsTest(i) && b.Code != i.Claimed && b.Code != i.answeredWith() {
 			return Verdict{Code: Forbidden} // a station resolves only what the village's people said
+		}
+	case *TakenBack:
+		return judgeTakenBack(r, i, e, b, by)
+	case *Reopened:
+		if e.Actor == "" && b.Reason != ReasonMistake {
+			return Verdict{Code: Forbidden}
 		}
 	case *ReopenAsked:
 		return r.judgeReopenAsked(i, e.Actor, by)

@@ -11,7 +11,7 @@ const (
 	onlyStations
 	onlyTrusted
 	readers   // made by a station for a person who reads: the rules cannot switch that off
-	fixedRule // people, as judgeWarning says
+	fixedRule // people, as judgeWarning and mayTakeBack say
 )
 
 func (m maker) allowsStation(by StationKind) bool {
@@ -145,6 +145,7 @@ var kindTable = []kindRow{
 	incidentKind(KindReopenDeclined, func() incidentBody { return new(ReopenDeclined) }, traits{when: afterClose, informational: true, format: FormatAffairs}),
 	incidentKind(KindMerged, func() incidentBody { return new(Merged) }, traits{field: FieldDuplicate, when: whileOpen, countywide: true}),
 	incidentKind(KindUnmerged, func() incidentBody { return new(Unmerged) }, traits{field: FieldDuplicate, when: afterClose}),
+	incidentKind(KindTakenBack, func() incidentBody { return new(TakenBack) }, traits{maker: fixedRule, informational: true, format: FormatFacts}),
 
 	incidentKind(KindConfirmed, func() incidentBody { return new(Confirmed) }, traits{when: whileOpen, countywide: true}),
 

@@ -59,6 +59,7 @@ const (
 	KindArchived     Kind = "archived"      // 归档
 	KindMerged       Kind = "merged"        // duplicate of another incident
 	KindUnmerged     Kind = "unmerged"      // undoes merged
+	KindTakenBack    Kind = "taken_back"    // 按错了; taken_back.go
 
 	KindStreetFound  Kind = "street_found"  // made by the station that takes a report; street_turn.go
 	KindVillageFound Kind = "village_found" // likewise; whose.go

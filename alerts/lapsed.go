@@ -74,9 +74,9 @@ func continuesFor(i *Incident, who PersonID) bool {
 	return slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Continues && !w.Past && i.calledSince(&w, who) })
 }
 
-// lastRecall returns the latest line that ended the alarm and left the incident open, or nil.
+// lastRecall returns the latest line that ended the alarm and left the incident open, or was undone; nil: none.
 func lastRecall(i *Incident) *Line {
-	if i.Ended == nil && !slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Continues }) {
+	if i.Ended == nil && len(i.Refused) == 0 && !slices.ContainsFunc(i.Waves, func(w Wave) bool { return w.Continues }) {
 		return nil
 	}
 	for k := range slices.Backward(i.Log) {
@@ -84,6 +84,9 @@ func lastRecall(i *Incident) *Line {
 		b, corrects := l.Event.Body.(*Corrected)
 		ends := l.Event.Kind == KindStoodDown || corrects && b.endsAlarm() && slices.ContainsFunc(i.Waves, func(w Wave) bool { return i.after(l.Event.ID, w.Event) })
 		if ends && l.Verdict.Accepted() {
+			return l
+		}
+		if l.Verdict.Undone && (ends || closes(l)) && (i.Ended == nil || i.after(i.Ended.Event, l.Event.ID)) {
 			return l
 		}
 	}

@@ -12,6 +12,9 @@ type ShownNext struct {
 	Caller  *Caller `json:"caller,omitempty" doc:"how to call the reporter back; for dispatchers and follow-up callers; of a call for help by telephone also for the police and the grid leader"`
 	May     []Kind  `json:"may,omitempty" doc:"event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues"`
 
+	Undo    []ShownUndo `json:"undo,omitempty" doc:"what the viewer can take back with taken_back, the latest last"`
+	Undoing bool        `json:"undoing,omitempty" doc:"something was taken back, and no post or centre has opened or cancelled the incident upon that yet"`
+
 	Numbers map[IncidentID]Caller `json:"numbers,omitempty" doc:"by report: how to ring the reporters who agreed to be rung by whoever has it in hand"`
 }
 
@@ -48,6 +51,7 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 			n.May = append(n.May, k)
 		}
 	}
+	n.Undo, n.Undoing = Undoable(r, who, i), DueReversal(i) != nil
 	n.Waiting, n.Numbers = r.waiting(i, who.Person, by, n.May), r.numbersFor(who, i)
 	if here := who.Bounds.Within(who.Roles, i.Raised.Place); hasAnyRole(here, dispatchRoles) || hasAnyRole(here, callerRoles) || r.ringsBack(who, i) {
 		n.Caller = i.Caller
@@ -103,7 +107,7 @@ func (i *Incident) makesSense(k Kind) bool {
 	switch k {
 	case KindBriefed, KindTakenOn: // these belong to the page for hand-overs
 		return false
-	case KindReopenAsked: // Review.MayAsk offers it
+	case KindReopenAsked, KindTakenBack: // Review.MayAsk and Undo offer them
 		return false
 	case KindCancelRequested, KindEndWithdrawn: // the reporter of a merged alarm may be the one who finds the person
 		return row.when.holds(i) || i.Status == StatusMerged && len(i.Waves) > 0
@@ -159,7 +163,7 @@ func (r *Rules) NextClass(who Subject, i *Incident) (string, bool) {
 	if q := i.reopenRequest(); q.open() && (i.handledInPerson(who.Person) || q.asked.Event.Actor == who.Person) {
 		return "", false
 	}
-	if i.offersEndAnswer(who.Person, KindEndWithdrawn) {
+	if i.offersEndAnswer(who.Person, KindEndWithdrawn) || hasSlips(i, who.Person) {
 		return "", false
 	}
 	var key strings.Builder

@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -111,6 +112,42 @@ func ReleasesElsewhere(to *Incident, who PersonID, step Hash, open []*Incident) 
 		}
 	}
 	return out
+}
+
+// ReleasesBeforeRestart returns the releases due before an alarm that has ended sounds again: of those who had a part in it, and are
+// coming to another alarm by now. They are not asked again.
+func ReleasesBeforeRestart(i *Incident, open []*Incident) (out []Release) {
+	hadPart := map[PersonID]bool{}
+	for _, in := range append([]*Incident{i}, i.MergedIncidents...) {
+		for k := range in.Log {
+			switch b := in.Log[k].Event.Body.(type) {
+			case *Assigned:
+				hadPart[b.Person] = true
+			case *Responded:
+				hadPart[in.Log[k].Event.Actor] = Answer{Step: b.Step}.Coming()
+			}
+		}
+	}
+	for _, who := range slices.Sorted(maps.Keys(hadPart)) {
+		k := slices.IndexFunc(open, func(to *Incident) bool { return to.isComing(who) && leavesFor(i, to) })
+		if k >= 0 && hadPart[who] {
+			out = append(out, releaseElsewhere(i, who, open[k].Answers[who].Event))
+		}
+	}
+	return out
+}
+
+// wentElsewhere reports whether an answer says that its person went to another alarm after this one had last been ended.
+func wentElsewhere(i *Incident, a Answer) bool {
+	if a.Step != KindReleased || a.Reason != ReasonElsewhere {
+		return false
+	}
+	for k := range slices.Backward(i.Log) {
+		if l := &i.Log[k]; l.Verdict.Code == Accepted && endsSearch(l.Event.Body) {
+			return i.after(a.Event, l.Event.ID)
+		}
+	}
+	return false
 }
 
 func releaseElsewhere(from *Incident, who PersonID, step Hash) Release {

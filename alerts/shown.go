@@ -138,7 +138,7 @@ func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
 	m.Photos, m.Voices = i.mediaBy(p)
 	m.Rated = m.Raised && i.rated(ReporterParty) != nil && !i.MayRateAgain(p, i)
 	if m.Raised {
-		m.Called = i.Called
+		m.Called, m.RatedBefore = i.Called, RatedBefore(i, ReporterParty, p)
 		if q, ok := i.openEndRequest(func(q endRequest) bool { return q.in == i && !q.fromField() }); ok && i.MergedInto == "" { // not that of a merged incident's reporter
 			m.CancelReason = q.reason()
 		}
@@ -202,8 +202,12 @@ func (i *Incident) timeline(blind bool) []ShownLine {
 	for k := range i.Log {
 		l := &i.Log[k]
 		withheld := blind && (i.uncounted(decisionOf(l.Event.ID, l)) || i.isReplacedRating(l))
-		if withheld || l.Event.Kind == KindTestHeard { // who received a test is visible in its results only
+		if withheld || undoneVerdict(i, l) || l.Event.Kind == KindTestHeard { // who received a test is visible in its results only
 			continue
+		}
+		verdict := l.Verdict.Code
+		if l.Verdict.Undone {
+			verdict = undone
 		}
 		var from CellID
 		if l.Origin != nil {
@@ -212,7 +216,7 @@ func (i *Incident) timeline(blind bool) []ShownLine {
 		out = append(out, ShownLine{
 			From: from, Event: l.Event.ID, Index: l.Index, Kind: l.Event.Kind, By: l.Event.Actor, Station: l.Event.Station,
 			At: Stamp(l.At), MadeAt: Stamp(l.madeAt()), Provisional: l.Provisional,
-			Verdict: l.Verdict.Code, Lost: l.Verdict.Lost.shown(), Missing: l.Verdict.Missing, Body: l.Event.Body,
+			Verdict: verdict, Lost: l.Verdict.Lost.shown(), Missing: l.Verdict.Missing, Body: l.Event.Body,
 			Missed: l.Event.MissedCheckIn() > 0,
 		})
 	}

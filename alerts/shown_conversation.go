@@ -64,7 +64,7 @@ func (r *Rules) ProgressFor(i, m *Incident, of func(PersonID) ResponderInfo) *Sh
 		return nil
 	}
 	p := &ShownProgress{MediatorAsked: r.offered(i) && i.awaitsMediator() != nil, Township: r.wentUp(i), Village: r.offered(i)}
-	p.Reopened = !i.Status.Closed() && len(i.Reopened) > 0 && (i == m || i.reopenedSince(m))
+	p.Reopened = !i.Status.Closed() && redone(i) > 0 && (i == m || i.reopenedSince(m))
 	for _, id := range i.inHand() {
 		h := ShownHandler{person: id}
 		h.name(of)

@@ -153,7 +153,7 @@ func (r *Rules) MissingForResolution(i *Incident) []string {
 func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 	c := &ShownCourse{
 		Level: r.LevelOf(i), InVillage: r.offered(i), GuidedAnswers: i.guidedAnswers(), Evidence: i.Evidence, Claimed: i.Claimed, Wish: i.Wish.shown(),
-		Appointment: i.Appointment.shown(), Calls: i.Calls, Parties: i.Parties, Round: len(i.Reopened), MergedInto: i.MergedInto,
+		Appointment: i.Appointment.shown(), Calls: i.Calls, Parties: i.Parties, Round: redone(i), MergedInto: i.MergedInto,
 		Handlers: persons(i.Handlers), Checkers: persons(i.Checkers), ForPost: r.forPost(i), MediatorAsked: r.shownMediatorRequest(i),
 	}
 	if !i.Status.Closed() {

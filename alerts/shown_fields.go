@@ -149,6 +149,8 @@ type ShownMine struct {
 
 	Note string `json:"note,omitempty" doc:"the report, for whoever wrote it and for handlers of everyday incidents"`
 
+	RatedBefore Satisfaction `json:"rated_before,omitempty" doc:"the verdict that the reporter took back: a new one cannot be higher"`
+
 	PassedOver []Role `json:"passed_over,omitempty" doc:"the roles in which turns do not ask the viewer, since the grid or village is not his own"`
 
 	Appointment *ShownAppointment `json:"appointment,omitempty"`
@@ -228,7 +230,7 @@ type ShownLine struct {
 	At          Stamp     `json:"at" doc:"the leader's time; the maker's while provisional"`
 	MadeAt      Stamp     `json:"told_at" doc:"by the maker's clock; the same as at if that cannot be true"`
 	Provisional bool      `json:"provisional,omitempty"`
-	Verdict     Code      `json:"verdict"`
+	Verdict     Code      `json:"verdict" doc:"undone: it was accepted, and taken back since"`
 	Lost        *ShownRef `json:"lost,omitempty"`
 	Missing     []string  `json:"missing,omitempty" doc:"for the verdict lacking: what the category requires"`
 	Missed      bool      `json:"missed_check_in,omitempty" doc:"a call for support that a station made, because a check-in timer ran out"`

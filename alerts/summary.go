@@ -63,7 +63,7 @@ func (r *Rules) Summary(i *Incident, at Locality) IncidentSummary {
 	m := IncidentSummary{
 		Cell: i.Cell, ID: i.ID, Category: i.Raised.Category, Grade: i.Grade, Level: r.LevelOf(i), Status: i.Status,
 		Station: i.Home(), Source: i.Raised.Source, Locality: at, Place: i.Raised.Place.Words, Drill: i.Raised.Drill, MigratedTo: i.MigratedTo, MergedInto: i.MergedInto,
-		Rounds: len(i.Reopened), Milestones: i.Milestones(), Sealed: r.Sealed(i),
+		Rounds: redone(i), Milestones: i.Milestones(), Sealed: r.Sealed(i),
 	}
 	m.Verdicts, m.FirstVerdicts, m.LastVerdicts = i.givenVerdicts()
 	for k := range i.Log {

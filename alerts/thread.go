@@ -34,7 +34,7 @@ func (i *Incident) thread(viewer PersonID) (out []ShownWord) {
 
 // spoken reports whether the line is a contribution to the thread.
 func (l *ShownLine) spoken() bool {
-	return l.Verdict != Same && (l.Verdict == Accepted || l.Provisional) && (l.Kind == KindNote || l.Kind == KindClue || l.Kind == KindFeedback)
+	return l.Verdict != Same && l.Verdict != undone && (l.Verdict == Accepted || l.Provisional) && (l.Kind == KindNote || l.Kind == KindClue || l.Kind == KindFeedback)
 }
 
 // word returns a line of i as a contribution to the thread.

@@ -83,7 +83,7 @@ func alarmIsOpen(i *alerts.Incident) bool {
 // hasTimer reports whether a check-in timer runs in i that other cells can watch. They are not told that an incident was
 // reopened or that its merge was undone, and take it for closed.
 func hasTimer(i *alerts.Incident) bool {
-	return len(i.Timers()) > 0 && len(i.Reopened) == 0 && i.Latest[alerts.FieldDuplicate].Event.IsZero()
+	return len(i.Timers()) > 0 && len(i.Reopened) == 0 && i.Latest[alerts.FieldOutcome].Kind != alerts.KindReopened && i.Latest[alerts.FieldDuplicate].Event.IsZero()
 }
 
 // hasMergedTimer reports whether a check-in timer runs in i, which was merged into an incident that is still open.

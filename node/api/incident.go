@@ -71,6 +71,8 @@ type MergedStatus struct {
 	Status alerts.Status `json:"status"`
 	Rated  bool          `json:"rated,omitempty" doc:"the reporter's verdict has been given"`
 
+	RatedBefore alerts.Satisfaction `json:"rated_before,omitempty" doc:"as in mine"`
+
 	Departments []alerts.ShownReferral   `json:"departments,omitempty" doc:"the departments that deal with it"`
 	Appointment *alerts.ShownAppointment `json:"appointment,omitempty" doc:"the one that counts for this reporter"`
 	Proposal    *alerts.ShownProposal    `json:"proposal,omitempty"`

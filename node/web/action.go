@@ -100,7 +100,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 	}
 	// A client that lost the answer sends the same action again. It must not be refused because of its own first
 	// attempt.
-	if !d.isRepeated(c.who.Person, i) {
+	if !d.isRepeated(c.who.Person, i) && !d.isRepeated(c.who.Person, mergeTarget(s.incidents, i)) {
 		if err := s.checkAction(c.who, d, i); err != nil {
 			return nil, err
 		}
@@ -139,7 +139,8 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 func (d *action) isRepeated(by alerts.PersonID, i *alerts.Incident) bool {
 	underAlias := conceal.ClientID(d.ID)
 	return d.ID != "" && i.HasLine(func(l *alerts.Line) bool {
-		return l.Event.Actor == by && l.Event.Kind == d.Kind && (l.Event.Client == d.ID || l.Event.Client == underAlias)
+		sameKind := l.Event.Kind == d.Kind || d.Kind == alerts.KindTakenBack // beside an older station it is made of other kinds
+		return l.Event.Actor == by && sameKind && (l.Event.Client == d.ID || l.Event.Client == underAlias)
 	})
 }
 

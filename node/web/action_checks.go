@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 	"time"
 
@@ -40,6 +41,8 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 		return s.checkDescription(i, b)
 	case *alerts.Asked:
 		return s.checkChosen(i.Raised.Category, b.Answers, "body.answers")
+	case *alerts.TakenBack:
+		return s.checkSlip(w.Subject, b, i)
 	case *alerts.Returned:
 		if !s.county.Rules().MayReturn(w.Subject, i) {
 			return api.NewProblem(http.StatusConflict, "not_sent", "only somebody who was assigned, or is on the way, can return an incident", "if you cannot answer an alarm, decline it").At("body.kind")
@@ -110,6 +113,16 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 		}
 	}
 	return nil
+}
+
+// checkSlip refuses to take back what the person is not offered. The judge knows neither the time nor a kiosk's visitor.
+func (s *actionServer) checkSlip(who alerts.Subject, b *alerts.TakenBack, i *alerts.Incident) error {
+	offered := func(u alerts.ShownUndo) bool { return u.Event == b.Event && s.now().Before(time.Time(u.Until)) }
+	if slices.ContainsFunc(s.views.Next(who, i).Undo, offered) {
+		return nil
+	}
+	return api.NewProblem(http.StatusConflict, "too_late", "this cannot be taken back: somebody has acted on it, a day has passed, or it is not yours",
+		"name an event of the incident's undo, or ask the desk").At("body.event").InChinese("已经有人接着办了，或者已经过了一天，不能再撤回。请联系派出所")
 }
 
 // checkCheckIn refuses a timer that would not run. i is the incident that is worked on.

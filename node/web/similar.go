@@ -123,6 +123,8 @@ func (s *actionServer) actionTarget(who alerts.Subject, i *alerts.Incident, b al
 		}
 	case *alerts.Replied:
 		return s.county.Rules().ReplyTarget(i, b), b
+	case *alerts.TakenBack:
+		return mergeTarget(s.incidents, i).ID, b
 	case *alerts.Rated:
 		target := mergeTarget(s.incidents, i)
 		if own, moved := i.RatingFor(target, b); moved {
@@ -141,7 +143,8 @@ func (s *incidentServer) mergedStatus(reporter alerts.PersonID, i *alerts.Incide
 	return &api.MergedStatus{
 		Status: root.Status, Rated: root.HasRatingOf(i.ID) && !root.MayRateAgain(reporter, i), Departments: departments, Appointment: appointment,
 		Outcome: s.county.Rules().OutcomeFor(root, i), EndRequests: root.EndRequestsOf(i),
-		Proposal: s.county.Rules().ProposalFor(root, i),
-		Progress: s.county.Rules().ProgressFor(root, i, s.responders.Responder),
+		RatedBefore: alerts.RatedBefore(root, alerts.MergedParty(i.ID), reporter),
+		Proposal:    s.county.Rules().ProposalFor(root, i),
+		Progress:    s.county.Rules().ProgressFor(root, i, s.responders.Responder),
 	}
 }

@@ -4,11 +4,11 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import type { Item } from '../lib/outbox/outbox.svelte';
   import { droppedWords } from '../lib/outbox/dropped';
-  import { whyWords } from '../words/phrases';
+  import { categoryWords, whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
 
-  // Refused decisions and actions, and alerts that lost a detail, each shown until it is dismissed.
+  // Refused decisions and actions, referrals that were taken back, and alerts that lost a detail, each shown until it is dismissed.
   const { desk, again }: { desk: Desk; /** reopens the form of an item */ again?: (item: Item) => void } = $props();
   const refused = $derived(desk.outbox.items.filter((i) => i.state === 'refused' && !desk.notices.some((n) => n.id === i.event)));
   const incomplete = $derived(desk.outbox.items.filter((i) => i.dropped && droppedWords(i, [])));
@@ -34,6 +34,12 @@
     </span>
     {#if again && of}<button type="button" onclick={() => change(of)}>{say('desk.draft.again')}</button>{/if}
     <button type="button" onclick={() => desk.dismiss(n)}>{say('app.ok')}</button>
+  </Bar>
+{/each}
+{#each desk.unreferred.filter((u) => !desk.county.incidents.has(u.id)) as u (u.id)}
+  <Bar role="alert">
+    <span>{say('undo.withdrawn', { what: categoryWords(desk.county.category(u.category), u.category) })}</span>
+    <button type="button" onclick={() => (desk.unreferred = desk.unreferred.filter((o) => o !== u))}>{say('app.ok')}</button>
   </Bar>
 {/each}
 {#each incomplete as i (i.id)}

@@ -53,7 +53,7 @@
     return asked.filter(({ now: t }) => (from === undefined || Date.parse(t.at) >= from) && (until === undefined || Date.parse(t.at) < until));
   }
   const personName = (id: string): string => county.nameOf(id, responderOf({ responders }, id)?.name);
-  const counts = (l: Line): boolean => !l.verdict || l.verdict === 'accepted' || !!l.provisional;
+  const counts = (l: Line): boolean => !l.verdict || l.verdict === 'accepted' || (!!l.provisional && l.verdict !== 'undone');
 </script>
 
 <ol>
@@ -81,7 +81,8 @@
         {#if l.lost && !counts(l)}
           <p>{say('dispatch.lost.by', { person: personName(l.lost.by), time: timeOf(l.lost.at, clock.now) })}</p>
         {/if}
-        {#if l.provisional || !counts(l)}<Recorded lost={!counts(l)} />{/if}
+        {#if l.verdict === 'undone'}<p class="quiet">{say('mark.undone')}</p>
+        {:else if l.provisional || !counts(l)}<Recorded lost={!counts(l)} />{/if}
       </div>
     </li>
   {/each}

@@ -93,6 +93,8 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
       return body['minutes'] ? say('checkin.line.set', { n: Math.ceil(Number(body['minutes'])) }) : say('checkin.line.ended');
     case 'published':
       return say(body['withdrawn'] ? 'proposal.line.withdrawn' : body['words'] ? 'proposal.line.released' : 'proposal.line.private');
+    case 'reopened':
+      return say(body['reason'] === 'mistake' ? 'kind.reopened.mistake' : 'kind.reopened');
     case 'supervised':
       return say(body['lifted'] ? 'kind.supervised.lifted' : 'kind.supervised');
     case 'verified':
@@ -121,7 +123,7 @@ export function lineWords(line: Line, personName: (id: string) => string, cellNa
     case 'appointed':
     case 'affected':
     case 'judged':
-    case 'reopened':
+    case 'taken_back':
     case 'reopen_asked':
     case 'reopen_declined':
     case 'archived':
@@ -172,7 +174,8 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));
   else if (line.kind === 'wave' && body['reason'] === aheadReason) parts.push(say('chase.ahead.wave'));
   else if (line.kind === 'wave' && body['reason'] === 'run card') parts.push(say('runcard.wave'));
-  else parts.push(levelReason(text(body['reason'])));
+  else if (body['reason'] === 'mistake') parts.push(line.kind === 'reopened' ? '' : say('reason.mistake'));
+  else if (line.kind !== 'wave' || line.by || !body['continues']) parts.push(levelReason(text(body['reason'])));
   if (line.kind === 'clue') {
     const heading = text(body['heading']);
     if (heading) parts.push(`${say('patrol.clue.heading')} ${headingWords(heading)}`);

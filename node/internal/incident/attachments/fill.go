@@ -21,6 +21,7 @@ type basis struct {
 	corrected   alerts.Correction // the latest
 	mergedInto  alerts.IncidentID
 	erasures    int
+	undone      int // lines that were taken back
 }
 
 // progress is how far Fill and Check have got with an incident. A new one stands for nothing done.
@@ -99,6 +100,11 @@ func (a *Store) basisOf(r *alerts.Rules, i *alerts.Incident) basis {
 	b := basis{rules: r, corrections: len(i.Corrections), mergedInto: i.MergedInto}
 	if b.corrections > 0 {
 		b.corrected = i.Corrections[b.corrections-1]
+	}
+	for k := range i.Log {
+		if i.Log[k].Verdict.Undone {
+			b.undone++
+		}
 	}
 	if d := a.peer.Directory(); d != nil {
 		b.erasures = len(d.Erased[i.ID])

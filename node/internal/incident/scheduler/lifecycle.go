@@ -67,9 +67,10 @@ func (s *Scheduler) targetArchived(b alerts.IncidentHeader) bool {
 }
 
 // dueAtOnce are the decisions that wait for no clock.
-var dueAtOnce = []alerts.Kind{alerts.KindResolved, alerts.KindReferred, alerts.KindCallWaived, alerts.KindJudged}
+var dueAtOnce = []alerts.Kind{alerts.KindResolved, alerts.KindReferred, alerts.KindCallWaived, alerts.KindJudged, alerts.KindReopened, alerts.KindCancelled}
 
-// followUpAtOnce resolves what has been settled, refers what the rules send to a department, waives calls and counts verdicts.
+// followUpAtOnce resolves what has been settled, refers what the rules send to a department, waives calls, counts verdicts and
+// reverses slips.
 func (s *Scheduler) followUpAtOnce(now, countyTime time.Time) {
 	for _, b := range s.view.ChecksBefore(countyTime) {
 		i, ok := s.view.Shown(b.ID)

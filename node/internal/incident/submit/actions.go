@@ -80,9 +80,19 @@ func (d *Door) Do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, 
 			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no corrections; raise a new incident and merge or cancel this one, or upgrade them first", older)}
 		}
 	}
+	if back, ok := b.(*alerts.TakenBack); ok && !d.county.Understands(alerts.FormatFacts) {
+		if t, ends, err := d.reopenAndCall(ctx, by, in, clientID, back); ends {
+			return t, err
+		}
+	}
 	if format := alerts.FormatOf(b.Kind()); format > 0 && !endsTimer(b) {
 		if older := d.county.OlderStations(format); len(older) > 0 {
 			return api.Submitted{}, &api.Refusal{Incident: in, Code: alerts.Unknown, Reason: fmt.Sprintf("stations %v run an older program, which knows no events of kind %s; upgrade them first", older, b.Kind())}
+		}
+	}
+	if referred, ok := b.(*alerts.Referred); ok {
+		if err := d.replaceReferral(ctx, by, in, clientID, referred); err != nil {
+			return api.Submitted{}, err
 		}
 	}
 	return d.do(ctx, by, in, clientID, saw, b)
@@ -101,6 +111,7 @@ func (d *Door) do(ctx context.Context, by alerts.Subject, in alerts.IncidentID, 
 	if err == nil && again == nil {
 		d.leaveOthersLocked(made.event)
 		d.endTimersLocked(made.event)
+		d.reverseLocked(made.event)
 	}
 	d.mu.Unlock()
 	if first := duplicateOf(err); first != nil {
@@ -122,6 +133,9 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 	i, ok := d.view.Latest(in)
 	if !ok {
 		return madeEvent{}, nil, api.ErrUnknownIncident
+	}
+	if back, ok := b.(*alerts.TakenBack); ok && i.Line(back.Event) != nil {
+		b = &alerts.TakenBack{Event: back.Event, What: i.Line(back.Event).Event.Kind}
 	}
 	actor, clientID := d.actingAs(by, i, clientID, b)
 	for k := range i.Log {
@@ -145,6 +159,7 @@ func (d *Door) makeActionLocked(by alerts.Subject, in alerts.IncidentID, clientI
 		next.Party = d.partyInRecord(i, next.Party)
 		b = &next
 	}
+	i = d.beforeRestartLocked(i, b)
 	e := alerts.Event{Cell: i.Cell, Incident: in, Prev: newestHeads(i.Heads), Actor: actor, Client: clientID, Kind: b.Kind(), Body: b}
 	if field := alerts.FieldOf(e.Kind); field != "" {
 		e.Saw = i.Latest[field].Event

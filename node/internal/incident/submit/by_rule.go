@@ -43,7 +43,7 @@ func (d *Door) Decide(i *alerts.Incident, b alerts.Body) error {
 		if b.Kind() == alerts.KindWave && len(now.Waves) > len(i.Waves) {
 			return nil
 		}
-		heads = now.Heads
+		heads = d.beforeRestartLocked(now, b).Heads
 	}
 	_, err := d.makeLocked(alerts.Event{Cell: i.Cell, Incident: i.ID, Prev: newestHeads(heads), Kind: b.Kind(), Body: b})
 	return err

@@ -25,6 +25,11 @@ func (d *Door) hideReporter(e *alerts.Event, by alerts.Subject, r *alerts.Raised
 
 // actingAs returns the actor and client id for a person's event in i, which is without its texts.
 func (d *Door) actingAs(by alerts.Subject, i *alerts.Incident, clientID string, b alerts.Body) (alerts.PersonID, string) {
+	if back, ok := b.(*alerts.TakenBack); ok {
+		if slip := i.Line(back.Event); slip != nil && slip.Event.Actor != by.Person && slip.Event.Actor.Revealed(d.attachments.Find) == by.Person {
+			return slip.Event.Actor, conceal.ClientID(clientID)
+		}
+	}
 	alias := i.RaisedBy
 	if rated, ok := b.(*alerts.Rated); ok {
 		if m := d.mergedReportOf(i.ID, rated.Party); m != nil && m.RaisedBy == by.Person {

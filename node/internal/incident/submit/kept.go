@@ -43,7 +43,7 @@ func (d *Door) findEntry(cell alerts.CellID, id alerts.Hash) (at alerts.Entry, f
 
 // refusedCode returns why an entry was refused, or "" if it was accepted.
 func refusedCode(v alerts.Verdict) alerts.Code {
-	if v.Accepted() {
+	if v.Code == alerts.Accepted { // also if it was taken back since
 		return ""
 	}
 	return v.Code

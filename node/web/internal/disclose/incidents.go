@@ -34,10 +34,25 @@ func (v *Views) Next(who alerts.Subject, i *alerts.Incident) alerts.ShownNext {
 		}
 		return !understood[format] || k == alerts.KindMediatorAsked && len(v.MediatorsToAsk(who.Person, i)) == 0
 	})
+	next.Undo = append(next.Undo, v.verdictElsewhere(who, i)...)
+	if !v.station.Understands(alerts.FormatFacts) { // only what reopened and wave can do
+		next.Undo = slices.DeleteFunc(next.Undo, func(u alerts.ShownUndo) bool { return !u.Ends() || !who.Dispatches() })
+	} else if alerts.ReplacedReferral(v.station.Rules(), who, i) != nil {
+		next.May = append(next.May, alerts.KindReferred)
+	}
 	if i.AwaitsAnswer() && v.station.Understands(alerts.FormatAffairs) { // its answer closes it
 		next.May = slices.DeleteFunc(next.May, func(k alerts.Kind) bool { return k == alerts.KindResolved })
 	}
 	return next
+}
+
+// verdictElsewhere returns the verdict that the reporter of a merged incident can take back. It stands in the remaining one.
+func (v *Views) verdictElsewhere(who alerts.Subject, i *alerts.Incident) []alerts.ShownUndo {
+	target := i.MergeTarget(v.station.Incident)
+	if target == i {
+		return nil
+	}
+	return alerts.UndoableVerdict(v.station.Rules(), who, target, i)
 }
 
 // NoteListed notes that i stands in a list that who is shown, if it is sealed.

@@ -679,6 +679,102 @@ export type Action =
     }
   | {
       /**
+       * an event of the incident's undo
+       */
+      event: string;
+      /**
+       * client-generated id; a retry with the same id adds no second event
+       */
+      id?: string;
+      kind: 'taken_back';
+      /**
+       * the latest decision on the same field that the client has seen
+       */
+      saw?: string;
+      /**
+       * its kind; the station fills it in
+       */
+      what?:
+        | 'raised'
+        | 'receipts'
+        | 'handed_over'
+        | 'escalated'
+        | 'street_found'
+        | 'village_found'
+        | 'relieved'
+        | 'concluded'
+        | 'incident_read'
+        | 'emergency_called'
+        | 'registered'
+        | 'graded'
+        | 'wave'
+        | 'accepted'
+        | 'declined'
+        | 'travel_chosen'
+        | 'en_route'
+        | 'on_scene'
+        | 'released'
+        | 'support_requested'
+        | 'support_settled'
+        | 'clue'
+        | 'card_updated'
+        | 'corrected'
+        | 'assigned'
+        | 'note'
+        | 'cancel_requested'
+        | 'found_reported'
+        | 'end_withdrawn'
+        | 'end_declined'
+        | 'resolved'
+        | 'cancelled'
+        | 'stood_down'
+        | 'acknowledged'
+        | 'asked'
+        | 'returned'
+        | 'level_changed'
+        | 'feedback'
+        | 'referred'
+        | 'replied'
+        | 'stepped'
+        | 'wished'
+        | 'appointed'
+        | 'supervised'
+        | 'verified'
+        | 'followed_up'
+        | 'call_waived'
+        | 'affected'
+        | 'rated'
+        | 'judged'
+        | 'reopened'
+        | 'archived'
+        | 'reopen_asked'
+        | 'reopen_declined'
+        | 'merged'
+        | 'unmerged'
+        | 'taken_back'
+        | 'confirmed'
+        | 'led'
+        | 'meeting_set'
+        | 'sectors_drawn'
+        | 'sector_marked'
+        | 'sector_given'
+        | 'announced'
+        | 'reported_back'
+        | 'last_seen'
+        | 'way_given'
+        | 'struck_out'
+        | 'messaged'
+        | 'mediator_asked'
+        | 'published'
+        | 'checked_in'
+        | 'transferred'
+        | 'briefed'
+        | 'taken_on'
+        | 'described'
+        | 'caller_given';
+    }
+  | {
+      /**
        * client-generated id; a retry with the same id adds no second event
        */
       id?: string;
@@ -1497,6 +1593,7 @@ export interface Shown {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -1655,6 +1752,14 @@ export interface Shown {
    */
   unconfirmed?: boolean;
   /**
+   * what the viewer can take back with taken_back, the latest last
+   */
+  undo?: ShownUndo[];
+  /**
+   * something was taken back, and no post or centre has opened or cancelled the incident upon that yet
+   */
+  undoing?: boolean;
+  /**
    * the rows of the open alarm's run card for which too few are coming, with the number missing
    */
   unfilled?: Need[];
@@ -1743,6 +1848,7 @@ export interface ShownRef {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -1823,6 +1929,7 @@ export interface ShownAlarm {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -2245,6 +2352,7 @@ export interface ShownLine {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -2280,6 +2388,9 @@ export interface ShownLine {
    * by the maker's clock; the same as at if that cannot be true
    */
   told_at: string;
+  /**
+   * undone: it was accepted, and taken back since
+   */
   verdict: string;
 }
 export interface ShownEndRequest {
@@ -2402,6 +2513,10 @@ export interface ShownMine {
    * the viewer raised it and has given a verdict
    */
   rated?: boolean;
+  /**
+   * the verdict that the reporter took back: a new one cannot be higher
+   */
+  rated_before?: 'satisfied' | 'partly' | 'unsatisfied' | 'no_opinion';
   reason?: string;
   /**
    * the schedule of rounds assigned the viewer, not a person
@@ -2757,6 +2872,36 @@ export interface ShownTurn {
    * name of the street whose informants are asked; other informants are not
    */
   street?: string;
+}
+export interface ShownUndo {
+  /**
+   * the department, the person, the outcome or the verdict
+   */
+  about?: string;
+  /**
+   * for desks: who was on the way, and is asked again unless he has gone to another alarm
+   */
+  asks?: string[];
+  /**
+   * name it in taken_back
+   */
+  event: string;
+  kind:
+    | 'raised'
+    | 'referred'
+    | 'assigned'
+    | 'feedback'
+    | 'replied'
+    | 'resolved'
+    | 'cancelled'
+    | 'registered'
+    | 'stood_down'
+    | 'rated';
+  /**
+   * the alarm will sound again, so many metres around
+   */
+  ring?: number;
+  until: string;
 }
 export interface Need {
   n: number;
@@ -4749,6 +4894,7 @@ export interface HeldText {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -5038,6 +5184,7 @@ export interface HistoryStep {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -5298,6 +5445,7 @@ export interface IncidentDetail {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -5460,6 +5608,14 @@ export interface IncidentDetail {
    */
   unconfirmed?: boolean;
   /**
+   * what the viewer can take back with taken_back, the latest last
+   */
+  undo?: ShownUndo[];
+  /**
+   * something was taken back, and no post or centre has opened or cancelled the incident upon that yet
+   */
+  undoing?: boolean;
+  /**
    * the rows of the open alarm's run card for which too few are coming, with the number missing
    */
   unfilled?: Need[];
@@ -5507,6 +5663,10 @@ export interface MergedStatus {
    * the reporter's verdict has been given
    */
   rated?: boolean;
+  /**
+   * as in mine
+   */
+  rated_before?: 'satisfied' | 'partly' | 'unsatisfied' | 'no_opinion';
   status:
     | 'reported'
     | 'registered'
@@ -6096,6 +6256,7 @@ export interface Lost {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -6476,6 +6637,7 @@ export interface MoveView {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -6728,6 +6890,7 @@ export interface PatchedIncident {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'
@@ -6755,6 +6918,14 @@ export interface PatchedIncident {
   numbers?: {
     [k: string]: Caller;
   };
+  /**
+   * what the viewer can take back with taken_back, the latest last
+   */
+  undo?: ShownUndo[];
+  /**
+   * something was taken back, and no post or centre has opened or cancelled the incident upon that yet
+   */
+  undoing?: boolean;
   /**
    * the work has ended, and the viewer may do this next step
    */
@@ -7672,6 +7843,7 @@ export interface StoodDownFrame {
     | 'reopen_declined'
     | 'merged'
     | 'unmerged'
+    | 'taken_back'
     | 'confirmed'
     | 'led'
     | 'meeting_set'

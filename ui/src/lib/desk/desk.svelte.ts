@@ -71,6 +71,8 @@ export class Desk {
   readonly renewal = new Renewal();
   readonly newDevices = new NewDevices();
   notices = $state<Notice[]>([]);
+  /** Incidents that were taken from this person's department before it had reacted, until he has read that. */
+  unreferred = $state.raw<Pick<Shown, 'id' | 'category'>[]>([]);
   /** Counts the frames which say that a warning was sent, changed or ended. */
   warningFrames = $state(0);
   /** The tones that this person's warnings want now, by name. */
@@ -303,6 +305,7 @@ export class Desk {
         if (frame.kind !== 'released' && this.page === 'patrol') for (const hash of this.county.removeDescription(frame.incident)) this.photos.drop(hash);
         break;
       case 'withdrawn':
+        this.#noteWithdrawn(this.county.incidents.get(frame.incident));
         for (const hash of this.county.withdraw(frame.incident)) this.photos.drop(hash);
         break;
       case 'new_device':
@@ -318,6 +321,11 @@ export class Desk {
         this.#refused(frame);
         break;
     }
+  }
+
+  #noteWithdrawn(i: Shown | undefined): void {
+    if (!i?.departments?.some((d) => d.mine && !d.step && !d.past)) return;
+    this.unreferred = [...this.unreferred.filter((o) => o.id !== i.id), { id: i.id, category: i.category }];
   }
 
   #refused(f: Extract<ServerFrame, { type: 'refused' }>): void {
