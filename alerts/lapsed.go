@@ -114,7 +114,10 @@ func endedAfter(i *Incident, end *Line, event Hash) bool {
 		return false
 	}
 	in, l := i.lineWhere(func(l *Line) bool { return l.Event.ID == event })
-	ended, _ := i.lineWhere(func(l *Line) bool { return l.Event.ID == end.Event.ID })
+	ended := i
+	if k := slices.IndexFunc(i.MergedIncidents, func(m *Incident) bool { return m.ID == end.Event.Incident }); k >= 0 {
+		ended = i.MergedIncidents[k]
+	}
 	return l != nil && comesAfter(ended, end, l) && (in == ended || i.oneWhen(in, ended, refOf(*end)))
 }
 

@@ -139,6 +139,17 @@ func WasTakenBack(i *Incident, event Hash) bool {
 	return takingBack(i, event) != nil || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return takingBack(m, event) != nil })
 }
 
+// OrderTakenBack reports whether the last thing that concerned a person in i was that he was sent, and that was taken back.
+func OrderTakenBack(i *Incident, who PersonID) bool {
+	for k := range slices.Backward(i.Log) {
+		l := &i.Log[k]
+		if b, sends := l.Event.Body.(*Assigned); sends && b.Person == who && l.Verdict.Code == Accepted || l.Event.Actor == who {
+			return sends && l.Verdict.Undone && !i.Expects(who)
+		}
+	}
+	return false
+}
+
 // redone returns how often the work was done again (重办). While a station is below FormatFacts, undoing an ending starts a round
 // too, which does not count.
 func redone(i *Incident) (n int) {

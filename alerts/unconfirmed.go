@@ -97,7 +97,7 @@ func (i *Incident) Unconfirmed() bool {
 func (i *Incident) withheld() bool {
 	rings := 0
 	for k := range i.Waves {
-		if w := &i.Waves[k]; !w.byDispatcher() && len(w.To) == 0 && len(w.Skills) == 0 {
+		if w := &i.Waves[k]; !w.byDispatcher() && !w.Continues && len(w.To)+len(w.Skills) == 0 {
 			rings++
 		}
 	}

@@ -110,7 +110,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 
 	"concluded": "category reason", // words of the rules, held like those of corrected
 
-	"found_reported": "", "end_withdrawn": "", "end_declined": "", "call_waived": "",
+	"taken_back": "", "found_reported": "", "end_withdrawn": "", "end_declined": "", "call_waived": "",
 
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "", "maintenance_asked": "modem loudspeaker",
 

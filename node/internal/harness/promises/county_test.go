@@ -284,6 +284,8 @@ func (c *county) settle() error {
 				c.relieve(due[0])
 			} else if e, due := alerts.DueCorrection(c.rules, i); due {
 				c.follow(c.reports[slot], e)
+			} else if w, due := c.rules.DueWave(i, 0); due && w.Continues {
+				c.add(i.ID, "", w)
 			} else if w, due := c.dueRunCardCall(slot); due {
 				c.add(i.ID, "", w)
 			} else if b, due := c.rules.DueCourseEvent(i, c.now); due {

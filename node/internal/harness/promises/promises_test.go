@@ -99,6 +99,7 @@ func (c *county) nextStep(rng *rand.Rand) step {
 	anybody := func() alerts.PersonID { return c.everybody[rng.IntN(len(c.everybody))] }
 	s := step{who: anybody(), whom: anybody(), on: rng.IntN(slots), n: rng.IntN(1 << 30)}
 	i, kinds := c.views[s.on], slices.Sorted(maps.Keys(bodies))
+	canUndo := func(p alerts.PersonID) bool { return len(alerts.Undoable(c.rules, c.subject(p), i)) > 0 }
 	switch dice := rng.IntN(20); {
 	case c.reports[s.on] == nil:
 		s.do, s.who = alerts.KindRaised, []alerts.PersonID{"reporter", kiosk, "lower_reporter", "dispatcher"}[rng.IntN(4)]
@@ -115,6 +116,8 @@ func (c *county) nextStep(rng *rand.Rand) step {
 		if i.InHand(s.who) {
 			s.do = alerts.KindMediatorAsked
 		}
+	case dice == 14 && slices.ContainsFunc(c.everybody, canUndo):
+		s.do, s.who = alerts.KindTakenBack, c.everybody[slices.IndexFunc(c.everybody, canUndo)]
 	case dice == 15:
 		s.do = seldom[rng.IntN(len(seldom))]
 		s.who = centre // hand-overs are never offered

@@ -124,7 +124,11 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 	},
 	alerts.KindReferred: func(p *play) alerts.Body { return &alerts.Referred{Department: "power", Reason: p.word()} },
 	alerts.KindReplied: func(p *play) alerts.Body {
-		return &alerts.Replied{Department: "power", Step: pick(p, alerts.ReplyAccepted, alerts.ReplyAnswered, alerts.ReplyReturned), Words: p.word()}
+		b := &alerts.Replied{Department: "power", Step: pick(p, alerts.ReplyAccepted, alerts.ReplyAnswered, alerts.ReplyReturned), Words: p.word()}
+		if b.Step == alerts.ReplyAnswered {
+			b.Done = pick(p, "", p.code())
+		}
+		return b
 	},
 	alerts.KindStepped:    func(p *play) alerts.Body { return &alerts.Stepped{Step: "hear", Words: p.word()} },
 	alerts.KindWished:     func(p *play) alerts.Body { return &alerts.Wished{At: p.now.Add(time.Hour), Words: p.word()} },
@@ -138,6 +142,13 @@ var bodies = map[alerts.Kind]func(p *play) alerts.Body{
 	alerts.KindAffected:   func(p *play) alerts.Body { return &alerts.Affected{Party: p.word()} },
 	alerts.KindRated: func(p *play) alerts.Body {
 		return &alerts.Rated{Party: alerts.ReporterParty, Satisfaction: pick(p, alerts.Satisfied, alerts.Unsatisfied), Words: p.word()}
+	},
+	alerts.KindTakenBack: func(p *play) alerts.Body {
+		b := &alerts.TakenBack{Event: p.views[p.on].First, What: alerts.KindRaised}
+		if undo := p.rules.Next(p.subject(p.who), p.views[p.on]).Undo; len(undo) > 0 {
+			b.Event, b.What = undo[len(undo)-1].Event, undo[len(undo)-1].Kind
+		}
+		return b
 	},
 	alerts.KindJudged:   func(*play) alerts.Body { return &alerts.Judged{} },
 	alerts.KindReopened: func(p *play) alerts.Body { return &alerts.Reopened{Reason: p.word()} },

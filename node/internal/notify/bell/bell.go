@@ -149,6 +149,10 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 		return StoodDown
 	case i.Status.Closed():
 		return Done
+	case alerts.OrderTakenBack(i, who.Person):
+		if _, called := b.SummonsFor(i, who); !called {
+			return Cancelled
+		}
 	case !alarm && i.SupportOver() && !slices.ContainsFunc(i.Assigned, func(a alerts.Assignment) bool { return a.Person == who.Person }):
 		if i.AllSaidFine() == nil {
 			return Settled

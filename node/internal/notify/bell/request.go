@@ -32,6 +32,7 @@ type Request struct {
 	Reason   Reason
 	Key      string // names it among the person's requests of that incident, alike at every station
 	Since    time.Time
+	Upon     alerts.Hash // the event that asks him, if it can be taken back
 }
 
 // IsSmall reports whether an incident is the village's everyday work, of which even an assignment is pushed quietly.
@@ -98,7 +99,7 @@ func latestMediation(i *alerts.Incident) (latest *alerts.Line) {
 // requestFor returns what is asked of a person. Each kind looks at the role first: the rest costs far more.
 func (w *waiting) requestFor(who alerts.Subject) (Request, bool) {
 	if i := w.incident; i.IsTrouble() {
-		return Request{i, Trouble, string(i.ID), i.ShownRaisedAt()}, who.Has(alerts.Admin)
+		return Request{i, Trouble, string(i.ID), i.ShownRaisedAt(), alerts.Hash{}}, who.Has(alerts.Admin)
 	}
 	if q, ok := w.reopening(who); ok { // also if she reported it herself: it is about her work
 		return q, true
@@ -126,13 +127,13 @@ func (w *waiting) reopening(who alerts.Subject) (Request, bool) {
 	if !handled && !(who.Has(alerts.DepartmentDesk) && len(w.rules.Departments(who, i)) > 0) {
 		return Request{}, false
 	}
-	return Request{i, Reopening, w.reopened.Event.Short(), w.reopened.At}, w.rules.ClassOf(who, i) != ""
+	return Request{i, Reopening, w.reopened.Event.Short(), w.reopened.At, alerts.Hash{}}, w.rules.ClassOf(who, i) != ""
 }
 
 func (w *waiting) referral(who alerts.Subject) (Request, bool) {
 	for _, d := range slices.Backward(w.referrals) {
 		if who.Has(d.Department) && d.Ref.By != who.Person && slices.Contains(w.rules.Departments(who, w.incident), d.Department) {
-			return Request{w.incident, Referral, d.Ref.Event.Short(), d.Ref.At}, true
+			return Request{w.incident, Referral, d.Ref.Event.Short(), d.Ref.At, d.Ref.Event}, true
 		}
 	}
 	return Request{}, false
@@ -144,7 +145,7 @@ func (w *waiting) mediate(who alerts.Subject) (Request, bool) {
 		return Request{}, false
 	}
 	shown, _ := w.rules.Redact(who, w.incident)
-	return Request{w.incident, Mediation, l.Event.ID.Short(), l.At}, shown.Offered && shown.ShownCourse != nil && shown.MediatorAsked != nil
+	return Request{w.incident, Mediation, l.Event.ID.Short(), l.At, w.incident.First}, shown.Offered && shown.ShownCourse != nil && shown.MediatorAsked != nil
 }
 
 // turn has one key for all turns since the village was last told: somebody may be in two tiers.
@@ -157,7 +158,7 @@ func (w *waiting) turn(who alerts.Subject) (Request, bool) {
 	for told > 0 && !w.turns[told].First {
 		told--
 	}
-	return Request{w.incident, Turn, fmt.Sprint("turn ", told), w.turns[last].At}, !w.answeredSince(who.Person, w.turns[told].At)
+	return Request{w.incident, Turn, fmt.Sprint("turn ", told), w.turns[last].At, w.incident.First}, !w.answeredSince(who.Person, w.turns[told].At)
 }
 
 func (w *waiting) answeredSince(who alerts.PersonID, t time.Time) bool {

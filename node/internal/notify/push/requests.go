@@ -44,6 +44,11 @@ type phone struct {
 type pushedRequest struct {
 	slot  string // empty: it was one too many, and is never pushed
 	since time.Time
+
+	// While it is current and could be taken back:
+	in    alerts.IncidentID
+	upon  alerts.Hash
+	title string
 }
 
 // push offers every connected app what is current. Its stream and the app itself drop the ids that they have had.
@@ -60,7 +65,15 @@ func (r *requester) push(now time.Time) {
 		return
 	}
 	resting, off := r.bell.People.Resting(now), r.bell.People.Directory().OffDuty(now)
-	for id, requests := range r.table.For(r.bell.County.Rules(), r.bell.View.Open(), people, now) {
+	current := r.table.For(r.bell.County.Rules(), r.bell.View.Open(), people, now)
+	for id := range people {
+		for _, k := range keys[id] {
+			if back := r.takenBack(k, current[id], now); len(back) > 0 {
+				r.server.Deliver(k, back...)
+			}
+		}
+	}
+	for id, requests := range current {
 		requests = due(requests, now)
 		if len(requests) == 0 || resting(id) != "" || off[id] {
 			continue
@@ -69,6 +82,27 @@ func (r *requester) push(now time.Time) {
 			r.server.Deliver(k, r.messages(k, people[id], requests, now)...)
 		}
 	}
+}
+
+// takenBack returns a message in the place of each request that a phone was pushed, and that has been taken back since.
+func (r *requester) takenBack(k ntfy.Key, current []bell.Request, now time.Time) (out []ntfy.Message) {
+	ph := r.phones[k]
+	if ph == nil {
+		return nil
+	}
+	for id, had := range ph.requests {
+		if had.upon.IsZero() || slices.ContainsFunc(current, func(q bell.Request) bool { return q.Upon == had.upon }) {
+			continue
+		}
+		if i, known := r.bell.View.Shown(had.in); known && alerts.WasTakenBack(i, had.upon) {
+			out = append(out, ntfy.Message{
+				ID: messageID(id, "taken back"), Time: now, Title: had.title, Text: "是按错了，已收回，不用办了。" + bell.Numbered(i),
+				Priority: requestPriority(now), Sequence: had.slot,
+			})
+		}
+		ph.requests[id] = pushedRequest{slot: had.slot, since: had.since}
+	}
+	return out
 }
 
 func (r *requester) forget(now time.Time) {
@@ -106,7 +140,7 @@ func (r *requester) messages(k ntfy.Key, who alerts.Subject, requests []bell.Req
 			had.slot = fmt.Sprint("request-", ph.count%requestSlots)
 			ph.count++
 		}
-		ph.requests[id] = pushedRequest{had.slot, q.Since}
+		ph.requests[id] = pushedRequest{slot: had.slot, since: q.Since}
 		if latest && had.slot != "" {
 			notice := r.bell.NoticeOf(q.Incident)
 			m := ntfy.Message{
@@ -116,6 +150,7 @@ func (r *requester) messages(k ntfy.Key, who alerts.Subject, requests []bell.Req
 			if q.Reason == bell.Trouble {
 				m.Text, m.Click = notice.Advice+"点开看是哪些站点、什么原因。", r.bell.StationsLink(who.Home)
 			}
+			ph.requests[id] = pushedRequest{had.slot, q.Since, q.Incident.ID, q.Upon, m.Title}
 			out = append(out, m)
 		}
 	}

@@ -233,6 +233,30 @@ func TestADepartmentIsPushedAReferralAndWithTheWorkerItsReopening(t *testing.T) 
 	})
 }
 
+func TestWhoWasPushedASlipIsToldThatItWasTakenBack(t *testing.T) {
+	atThePost(t, func(p *post) {
+		power, sent := p.appOf("power-shi"), p.appOf("aux-chen")
+		in := p.brokenLamp()
+		p.takes("grid-zhou", in)
+		takeBack := func(kind alerts.Kind) {
+			i, _ := p.pusher.bell.View.Shown(in)
+			p.desk(in, &alerts.TakenBack{Event: i.Log[len(i.Log)-1].Event.ID, What: kind})
+		}
+		p.desk(in, &alerts.Referred{Department: "power", Reason: "电线"})
+		asked := power.gets("【蜂巢任务】转给您单位：")[0]
+		takeBack(alerts.KindReferred)
+		if told := power.gets("【蜂巢任务】转给您单位：")[0]; !strings.Contains(told.Message, "不用办了") || told.Sequence != asked.Sequence {
+			p.t.Errorf("%+v does not replace %+v", told, asked)
+		}
+		p.desk(in, &alerts.Assigned{Person: "aux-chen"})
+		sent.gets("【蜂巢任务】")
+		takeBack(alerts.KindAssigned)
+		if told := sent.gets("【蜂巢任务】")[0]; !strings.Contains(told.Message, "不用去了") {
+			p.t.Errorf("%+v", told)
+		}
+	})
+}
+
 func TestRequestsLeaveRoomForAlarms(t *testing.T) {
 	atThePost(t, func(p *post) {
 		var last alerts.IncidentID
