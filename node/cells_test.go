@@ -306,6 +306,20 @@ func TestAnAlertNearABorderSoundsOnBothSides(t *testing.T) {
 		here.once(id)
 		across.once(id)
 		far.silent(id)
+
+		// An end that is undone is undone on both sides, also long after, and the next one counts.
+		m.stopBystanders("n2", "w1")
+		for _, ended := range []alerts.Kind{alerts.KindStoodDown, alerts.KindResolved} {
+			time.Sleep(12 * time.Minute)
+			rung := len(across.heard(id))
+			m.takesBack("w-post", "disp-w-post", id, ended)
+			m.eventually(5*time.Second, "he is asked again across the border", func() bool { return len(across.heard(id)) > rung })
+			m.does("w-post", "disp-w-post", id, map[string]any{"kind": "resolved", "code": "found_safe", "words": "家属确认"})
+			m.eventually(5*time.Second, "it has ended across the border", func() bool {
+				i, _ := m.nodes["e2"].Incident(incidentID(id))
+				return !i.AlarmOpen()
+			})
+		}
 	})
 }
 
