@@ -149,7 +149,7 @@ const (
 )
 
 // undone stands in a timeline for the verdict of a line that was taken back.
-const undone Code = "undone"
+const undone = "undone"
 
 // Entry is one recorded event, with its verdict.
 type Entry struct {

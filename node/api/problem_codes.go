@@ -126,6 +126,7 @@ var codesInChinese = map[string]string{
 	"not_free":          "这一块已经有人在找，或者找过了。请另选一块",
 	"not_over":          "还没有办结，办结后再评价",
 	"not_public":        "这类事不通知群众，不用写给群众看的描述",
+	"too_late":          "已经有人接着办了，或者已经过了一天，收不回来了。请联系派出所",
 	"not_sent":          "没有派您去这件事，不能退回",
 	"not_then":          "目击时间不对，请重填",
 	"not_woken":         "这类报警不会响给此人，可直接派警",

@@ -122,7 +122,7 @@ func (s *actionServer) checkSlip(who alerts.Subject, b *alerts.TakenBack, i *ale
 		return nil
 	}
 	return api.NewProblem(http.StatusConflict, "too_late", "this cannot be taken back: somebody has acted on it, a day has passed, or it is not yours",
-		"name an event of the incident's undo, or ask the desk").At("body.event").InChinese("已经有人接着办了，或者已经过了一天，不能再撤回。请联系派出所")
+		"name an event of the incident's undo, or ask the desk").At("body.event")
 }
 
 // checkCheckIn refuses a timer that would not run. i is the incident that is worked on.

@@ -27,6 +27,7 @@ export const problemsInEnglish: Partial<Record<string, string>> = {
   not_here: 'This is done at a police post or centre',
   not_in_force: "The password is kept and waits for the county's record. Sign in once the stations are connected; do not set it again",
   not_over: 'the work goes on: say how it was when it is over',
+  too_late: 'somebody has acted on it, or a day has passed: ask the police post',
   not_sent: 'nobody sent you, so you cannot give it back',
   not_then: 'nobody can have been seen then: correct the time',
   not_woken: 'Alarms of this category do not sound for this person; send them there instead',
