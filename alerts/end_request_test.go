@@ -64,7 +64,7 @@ func TestTheReporterOfAMergedAlarmSaysFoundAndIsAnswered(t *testing.T) {
 }
 
 func TestAReporterReadsOnlyAPublicOutcome(t *testing.T) {
-	for code, want := range map[string]string{"found_safe": "found_safe", "found_hurt": "found", "arrested": ""} {
+	for code, want := range map[string]string{"found_safe": "found_safe", "found_hurt": "found", "hospital": "", "arrested": ""} {
 		s := newStory(t)
 		s.raise("abduction")
 		s.tell(Accepted, "post", "li", &StoodDown{Reason: "x"})

@@ -279,6 +279,7 @@ categories:
       - {id: dealt_with, name: {zh: 现场处置完毕, en: Dealt with at the scene}}
       - {id: handed_police, name: {zh: 移交公安办理, en: Handed to the police}}
       - {id: handed_service, name: {zh: 移交消防、急救, en: Handed to fire or ambulance}}
+      - {id: hospital, name: {zh: 已送医院, en: Taken to hospital}}
       - {id: unfounded, name: {zh: 核查属误报, en: Checked and unfounded}}
     evidence: [words]
   fire:
@@ -443,7 +444,7 @@ categories:
     rings: [1000, 3000]
     wakes: *everyone
     card:
-      what: 附近发生交通事故
+      what: 附近出车祸了
       do: 拨打122、120，在来车方向示警
       dont: 不要移动伤者，不要站在车道上
     card_en:
@@ -460,6 +461,7 @@ categories:
     codes:
       - {id: settled, name: {zh: 双方自行协商, en: Settled between the two}}
       - {id: handed_police, name: {zh: 移交交警, en: Handed to the traffic police}}
+      - {id: hospital, name: {zh: 已送医院, en: Taken to hospital}}
       - {id: unfounded, name: {zh: 核查无此事, en: Checked and unfounded}}
     evidence: [words]
   fire_hazard:
@@ -581,7 +583,7 @@ categories:
     keep: 2
     wanted: 1
     card:
-      what: 公共设施损坏
+      what: 路灯、水电、路坏了
       do: 设警示，拍照报告
       dont: 不要自行拆修
     card_en:

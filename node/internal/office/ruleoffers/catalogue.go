@@ -21,9 +21,15 @@ var catalogue = []offer{
 		lacks: func(r *alerts.Rules) bool { return len(missingRaises(r)) > 0 }, does: raisesDo, write: addRaises,
 	},
 	{
+		id: "hospital", title: say("结束时可以选“已送医院”", "An alarm can end with “Taken to hospital”"),
+		lacks: func(r *alerts.Rules) bool { return len(withoutHospital(r)) > 0 }, write: addHospital,
+		does: always(say("车祸、急病、着火、打架等急事多一个结果“已送医院”。报警人只看到报警已结束，看不到这个结果。",
+			"Accidents, illness, fires, fights and other alarms at a scene get the outcome “Taken to hospital”. The reporter reads only that the alarm has ended.")),
+	},
+	{
 		id: "service", title: say("开证明、办补贴先找网格员", "Services go to the grid worker first"), format: alerts.FormatVillage,
 		lacks: func(r *alerts.Rules) bool { return len(missingTiers(r, service)) > 0 }, write: func(d draft) { d.addTiers(service) },
-		does: always(say("现在“民生服务”都到派出所调度台。改后先交给本村的网格员，再到网格长、村干部，办好就自动办结；村里没人接或办不了，才转到乡镇。",
+		does: always(say("现在“民生服务”都到派出所调度台。改后先交给本村的网格员，再到网格长、村干部，办好就自动结束；村里没人接或办不了，才转到乡镇。",
 			"Today every service goes to the police desk. Afterwards the village's grid workers are asked, then its grid leaders and cadres. Only what they do not take or cannot do goes to the township.")),
 	},
 	{

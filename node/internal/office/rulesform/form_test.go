@@ -65,7 +65,7 @@ func TestEditsAreSaidInTheClerksWords(t *testing.T) {
 		{[]string{"remove categories abduction"}, []string{"删除类别：疑似拐骗", "容易混淆的类别：有改动"}},
 		{[]string{"remove categories dispute"}, []string{"删除类别：矛盾纠纷", "容易混淆的类别：有改动", "统计项目：有改动"}},
 		{[]string{"add categories theft 盗窃 security", "set categories theft wakes officer", "set categories theft card.do", "set categories theft card.dont"},
-			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；报警范围 8 公里、全县；叫醒谁 民警；发生了什么 “盗窃”；办结结果 “现场处置完毕”、“移交公安办理”、“移交消防、急救”、“核查属误报”"}},
+			[]string{"新增类别：盗窃；级别 二级 重大；需要人数 2；报警范围 8 公里、全县；叫醒谁 民警；发生了什么 “盗窃”；办结结果 “现场处置完毕”、“移交公安办理”、“移交消防、急救”、“已送医院”、“核查属误报”"}},
 		{[]string{"add roles gas 燃气公司", "remove roles water"}, []string{"新增部门或角色：燃气公司；权限等同于 归口部门", "删除部门或角色：供水公司"}},
 		{append(aRound, "set rounds r on 周一,周四", "set rounds r at 14:30", "set rounds r roster post", "set rounds r turn 网格员"),
 			[]string{"新增定期任务：巡查任务（辛屯村）；任务内容 “查看路灯”；每周哪几天 周一、周四；几点发出 14:30；由本村哪些人轮流去 网格员"}},

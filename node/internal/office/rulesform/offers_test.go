@@ -15,7 +15,7 @@ import (
 	"hivemesh/node/internal/office/ruleoffers"
 )
 
-const allOffers = "settle raises service visits proposals review errands broken liaison lamps water"
+const allOffers = "settle raises hospital service visits proposals review errands broken liaison lamps water"
 
 func released(t *testing.T, commit string, replace ...string) string {
 	t.Helper()
@@ -102,6 +102,9 @@ func TestEarlierRulesTakeEveryOfferAndKeepTheirComments(t *testing.T) {
 			if diff := cmp.Diff(now.Categories[id].Raises, c.Raises); diff != "" {
 				t.Errorf("%s: what answers make of %s (-shipped +got)\n%s", commit, id, diff)
 			}
+			if diff := cmp.Diff(now.Categories[id].Codes, c.Codes, cmpopts.SortSlices(func(a, b alerts.Outcome) bool { return a.ID < b.ID })); len(c.Rings) > 0 && diff != "" {
+				t.Errorf("%s: the outcomes of %s (-shipped +got)\n%s", commit, id, diff)
+			}
 		}
 		for k, m := range r.Moves {
 			for _, group := range []alerts.Role{"proposal_group", "review_group", "errand_group"} {
@@ -151,10 +154,10 @@ func TestWhatCannotApplyIsNotOffered(t *testing.T) {
 		want       string
 	}{
 		{"a new county", shipped, places.County, "lamps water"},
-		{"an older station", released(t, "ca5fc7b"), older, "settle service proposals review errands broken"},
-		{"no such categories", without.Text, places.County, "raises service visits proposals review errands liaison"},
+		{"an older station", released(t, "ca5fc7b"), older, "settle hospital service proposals review errands broken"},
+		{"no such categories", without.Text, places.County, "raises hospital service visits proposals review errands liaison"},
 		{"ids and names in other use", released(t, "ca5fc7b", "  visit:\n", "  errand:\n", "  union: {", "  review_group: {", "zh: 共青团", "zh: 民意参政组",
-			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle raises service visits broken liaison lamps"},
+			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle raises hospital service visits broken liaison lamps"},
 		{"another question", strings.Replace(shipped, "{id: lamp,", "{id: light,", 1), places.County, "water"},
 		{"no answer is to raise", regexp.MustCompile(`raises:\n(      - .*\n)+`).ReplaceAllString(shipped, "raises: []\n"), places.County, "lamps water"},
 		{"all goes elsewhere", fill(t, in("public_facility", "refers.all.to=民政所")...).Text, places.County, ""},
