@@ -13,7 +13,7 @@ const workers = { 'grid-zhou': ['xinzhuang', 'nanshi', 'chaizhuangzi', 'hancun']
 const villages = Object.values(workers).flat();
 
 /** The categories that screens call by what the villager pressed. */
-const pressed = { fire: '着火了', emergency: '有人病了伤了', security: '偷抢、闹事' };
+const pressed = { fire: '着火了', emergency: '有人病了伤了', security: '偷抢、闹事', missing: '走丢了', traffic: '出车祸了', fraud: '遇到骗子' };
 
 const peaceful = (about) => ({ about, blows: 'no', first: 'village' });
 /** What villages settle by themselves: six in each, every one another matter. */
@@ -164,7 +164,7 @@ inSmallCounty((seats) => {
     await raise(resident, 'fraud', { grid: 'zhangyong' }, { note: '刷单被骗了三千' });
     await zhao.post(`/v1/incidents/${fraud}/events`, { kind: 'cancelled', reason: '已由反诈中心签收' });
     await queue(desk).getByRole('button', { name: /^1 件新警情/ }).waitFor();
-    await row(desk, '冒充客服').getByText('已撤销').waitFor();
+    await row(desk, '冒充客服').getByText('已结束：不用处理').waitFor();
     assert.deepEqual(await tops(), before);
     await desk.mouse.move(640, 360);
     await row(desk, '刷单').waitFor();
@@ -274,5 +274,29 @@ inSmallCounty((seats) => {
     await row(late, '把孩子吓哭了').waitFor();
     await until(async () => !(await late.evaluate(() => JSON.stringify({ ...sessionStorage }))).includes('不是同一家'));
     await late.context().close();
+  });
+
+  test('a change of shift takes three clicks, with every alarm in view', long, async () => {
+    const next = await seats.desk('disp-zhao');
+    const clicks = await next.evaluateHandle(() => {
+      const counted = { n: 0 };
+      document.addEventListener('pointerdown', () => counted.n++, true);
+      return counted;
+    });
+    await next.getByRole('button', { name: /值班/ }).click();
+    const sheet = next.getByRole('dialog', { name: '交接班' });
+    await sheet.getByText(/^未结警情 6\d 件/).waitFor();
+    await sheet.getByRole('button', { name: '我来接班' }).click();
+    const take = sheet.getByRole('button', { name: /都清楚了，接班/ });
+    await take.waitFor();
+    await shot(next, 'busy-handover');
+    const alarms = (await zhao.get('/v1/desks/hancun-post/handover')).matters.filter((m) => m.incident.alarm.open).map((m) => names[m.incident.category]);
+    const first = (await sheet.getByRole('listitem').all()).slice(0, alarms.length);
+    assert.deepEqual((await Promise.all(first.map((one) => one.getByRole('button').locator('strong').innerText()))).sort(), alarms.sort());
+    for (const one of [...first, take]) assert.ok(await inView(one), await one.innerText());
+    await take.click();
+    await sheet.getByText('交接完成').waitFor();
+    assert.equal(await clicks.evaluate((counted) => counted.n), 3);
+    await next.context().close();
   });
 });

@@ -1,4 +1,4 @@
-// A shift handover at a post: planned in the roster, briefed, acknowledged incident by incident, and completed.
+// A shift handover at a post: planned in the roster, briefed, read and completed.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
@@ -37,7 +37,7 @@ async function at(person) {
 async function report(page, words) {
   await page.getByRole('button', { name: /接警/ }).click();
   const form = page.getByRole('dialog');
-  await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
+  await form.getByLabel(/^类别/).selectOption({ label: '吵架、闹纠纷' });
   await sayWhere(form, '辛屯村');
   await form.getByLabel(/^情况/).fill(words);
   await form.getByRole('button', { name: '提交' }).click();
@@ -63,25 +63,30 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
 
   await li.keyboard.press('h');
   const outgoing = li.getByRole('dialog');
+  await outgoing.getByRole('button', { name: /吵架/ }).click();
   await outgoing.getByLabel('交班说明：告诉接班人').fill('两家已劝开，明早再去');
   await outgoing.getByRole('button', { name: '记下' }).click();
   await sheet.getByText('两家已劝开，明早再去').waitFor();
 
   await sheet.getByRole('button', { name: '我来接班' }).click();
   await outgoing.getByText(/赵海 正在接班/).first().waitFor();
-  await sheet.getByText('还有 1 件未确认').first().waitFor();
+  const take = sheet.getByRole('button', { name: /都清楚了，接班/ });
+  await take.waitFor();
+
+  // What changes or arrives while he reads is confirmed by itself.
+  await outgoing.getByRole('button', { name: /吵架/ }).click();
+  await outgoing.getByLabel('交班说明：告诉接班人').fill('东边那家又来了电话');
+  await outgoing.getByRole('button', { name: '记下' }).click();
   await outgoing.getByRole('button', { name: '关闭' }).click();
   await report(li, '接班时又来一件');
-  await sheet.getByText('还有 2 件未确认').first().waitFor();
+  const unread = sheet.getByRole('region', { name: '刚来的或有变化的 2 件，请先看' });
+  for (const words of ['东边那家又来了电话', '接班时又来一件']) await unread.getByText(words).waitFor();
+  assert.ok(await take.isDisabled());
   await shot(zhao, 'handover');
-
-  // By keyboard alone: acknowledging one incident moves the focus to the next.
-  await sheet.getByRole('button', { name: '确认接班' }).first().focus();
-  await zhao.keyboard.press('Enter');
-  await sheet.getByText('还有 1 件未确认').first().waitFor();
-  await zhao.keyboard.press('Enter');
-  await sheet.getByText('全部已确认').waitFor();
-  await sheet.getByRole('button', { name: '完成交接，接过值班台' }).click();
+  await unread.getByRole('button', { name: '看过了' }).first().click();
+  assert.ok(await take.isDisabled());
+  await sheet.getByRole('button', { name: '看过了' }).click();
+  await take.click();
   await sheet.getByText('交接完成').waitFor();
   await li.getByRole('button', { name: /值班台：赵海/ }).waitFor();
   await zhao.emulateMedia({ media: 'print' });
@@ -116,15 +121,15 @@ test('a communication test asks for one tap and produces a report', { timeout: 3
 test('a drill is marked everywhere, and places without coverage are listed', { timeout: 300_000 }, async () => {
   await li.getByRole('button', { name: /接警/ }).click();
   const form = li.getByRole('dialog');
-  await form.getByLabel(/^类别/).selectOption({ label: '疑似拐骗' });
+  await form.getByLabel(/^类别/).selectOption({ label: '被人带走了' });
   await sayWhere(form, '辛屯村');
   await form.getByLabel('这是演练').check();
   await form.getByRole('button', { name: '提交' }).click();
-  const row = li.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /演练.*疑似拐骗/ });
+  const row = li.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /演练.*被人带走了/ });
   await row.click();
   await li.getByRole('region', { name: '警情详情' }).getByRole('heading', { name: /^演练/ }).waitFor();
 
-  await phone.getByRole('alertdialog', { name: /疑似拐骗/ }).getByText('演练').first().waitFor();
+  await phone.getByRole('alertdialog', { name: /被人带走了/ }).getByText('演练').first().waitFor();
   await shot(phone, 'drill-phone');
   const kiosk = await device(browser, { viewport: { width: 1280, height: 800 } }, strangers);
   await kiosk.goto(county.at('xinzhuang', '/kiosk'));

@@ -8,17 +8,15 @@
   import { newID } from '../../lib/browser/ids';
   import { paced } from '../../lib/time/paced';
   import Dialog from '../../parts/Dialog.svelte';
-  import GradeMark from '../../parts/GradeMark.svelte';
-  import Recorded from '../../parts/Recorded.svelte';
   import Written from '../../parts/Written.svelte';
-  import { categoryWords, placeWords, whyWords } from '../../words/phrases';
+  import { whyWords } from '../../words/phrases';
   import { reasonOf } from '../../words/reason';
-  import { say, sayName } from '../../words/words.svelte';
-  import DeviceMark from '../../parts/DeviceMark.svelte';
-  import DrillMark from '../../parts/DrillMark.svelte';
+  import { say } from '../../words/words.svelte';
+  import { inHandoverOrder, isUnread, readOf, standsOut, type Read } from './handover';
+  import HandoverRow from './HandoverRow.svelte';
 
-  // The shift handover of a desk: the outgoing dispatcher briefs each open incident, and the incoming one acknowledges each
-  // and then takes over the desk.
+  // The shift handover of a desk: the outgoing dispatcher writes notes, and the incoming one reads the sheet and confirms all of it
+  // at once. What arrives or changes while he reads stands apart, and he confirms each of those by itself.
   const { desk, close }: { desk: Desk; close: () => void } = $props();
 
   let picked = $state<string>();
@@ -31,7 +29,10 @@
   let done = $state(false);
   const draft = new Draft('handover', { words: {} as Record<string, string>, whole: '' });
   const form = draft.value;
-  let box = $state<HTMLElement>();
+  /** The sheet as it was when it opened, or when he began to take over. */
+  let read = $state.raw<Read>();
+  /** The incident whose note is being written. */
+  let chosen = $state('');
 
   const me = $derived(desk.session.person);
   const name = (id: string | undefined): string => desk.county.nameOf(id);
@@ -43,20 +44,18 @@
   const holds = $derived(now?.held?.by === me?.id);
   const dispatches = $derived(me?.roles.some((r) => r === 'dispatcher' || r === 'township_centre' || r === 'county_centre') ?? false);
   const clears = $derived(mine || holds || (me?.roles.some((r) => r === 'township_centre' || r === 'county_centre') ?? false));
-  const left = $derived(sheet?.matters.filter((m) => !m.acknowledged).length ?? 0);
+  const rows = $derived(inHandoverOrder(sheet?.matters ?? []));
+  const unread = $derived(rows.filter((m) => mine && !done && read && isUnread(m, read)));
 
   async function load(): Promise<void> {
     if (!post || done) return;
-    try {
-      sheet = await desk.client.get<HandoverSheet>(`/v1/desks/${post}/handover`);
-    } catch (e) {
-      trouble = reasonOf(e);
-    }
+    sheet = await desk.client.get<HandoverSheet>(`/v1/desks/${post}/handover`);
+    read ??= readOf(sheet.matters);
   }
 
   /** The delay of a refresh after a change, in ms; longer for a long sheet. */
   const [settleFor, settlePerRow] = [300, 5];
-  const reload = paced(load);
+  const reload = paced(() => load().catch((e: unknown) => (trouble = reasonOf(e))));
 
   // New, briefed, acknowledged and closed incidents change the sheet.
   $effect(() => {
@@ -71,22 +70,39 @@
     close();
   }
 
-  async function take(taking: string): Promise<void> {
-    await load();
-    await ask('take', { taking, words: form.whole.trim() });
-    done = !trouble;
-  }
-
-  async function ask(path: string, body: Record<string, unknown>): Promise<void> {
+  async function attempt(work: () => Promise<void>): Promise<void> {
     busy = true;
     trouble = '';
-    try {
-      await desk.client.post(`/v1/desks/${post}/${path}`, { id: newID(), ...body });
-    } catch (e) {
-      trouble = e instanceof Problem ? refusalWords(e) : reasonOf(e);
-    }
+    await work().catch((e: unknown) => (trouble = e instanceof Problem ? refusalWords(e) : reasonOf(e)));
     busy = false;
-    if (path === 'ask') await load();
+  }
+
+  async function ask(body: { withdrawn?: true }): Promise<void> {
+    read = sheet && readOf(sheet.matters);
+    await desk.client.post(`/v1/desks/${post}/ask`, { id: newID(), ...body });
+    await load();
+  }
+
+  /** How often, and after how many ms, the sheet is read again until the record has the confirmations. */
+  const [recordTries, recordEvery] = [30, 500];
+
+  /** The confirmations bypass the outbox: one that was delivered later would confirm an incident that may have changed since. */
+  async function take(taking: string): Promise<void> {
+    await load();
+    for (const { incident } of rows.filter((m) => !m.acknowledged)) {
+      if (unread.length) return;
+      if (!rows.some((m) => m.incident.id === incident.id)) continue; // it has ended meanwhile
+      await desk.client.post(`/v1/incidents/${incident.id}/events`, { id: newID(), kind: 'taken_on', taking });
+    }
+    await load();
+    // The leader counts only what is on the record.
+    for (let k = 0; k < recordTries && rows.some((m) => m.provisional); k++) {
+      await new Promise((resolve) => setTimeout(resolve, recordEvery));
+      await load();
+    }
+    if (unread.length) return;
+    await desk.client.post(`/v1/desks/${post}/take`, { id: newID(), taking, words: form.whole.trim() });
+    done = true;
   }
 
   function refusalWords(e: Problem): string {
@@ -95,31 +111,45 @@
     return lost ? `${why} ${say('dispatch.lost.by', { person: name(lost.by), time: timeOf(lost.at, clock.now) })}` : why;
   }
 
-  function brief(m: HandoverIncident): void {
-    const text = (form.words[m.incident.id] ?? '').trim();
-    if (!text) return;
-    void desk.do(m.incident.id, { kind: 'briefed', post, words: text });
-    form.words = { ...form.words, [m.incident.id]: '' };
-  }
-
-  function acknowledge(m: HandoverIncident): void {
-    if (!incoming) return;
-    const text = (form.words[m.incident.id] ?? '').trim();
-    void desk.do(m.incident.id, { kind: 'taken_on', taking: incoming.event, ...(text ? { words: text } : {}) });
-    form.words = { ...form.words, [m.incident.id]: '' };
-    // Move the focus to the next incident.
-    const all = Array.from(box?.querySelectorAll<HTMLElement>('[data-ack]') ?? []);
-    const at = all.findIndex((b) => b.dataset['ack'] === m.incident.id);
-    (all[at + 1] ?? all[at - 1])?.focus();
+  function brief(e: SubmitEvent, id: string): void {
+    e.preventDefault();
+    void desk.do(id, { kind: 'briefed', post, words: (form.words[id] ?? '').trim() });
+    form.words = { ...form.words, [id]: '' };
+    chosen = '';
   }
 </script>
 
+{#snippet list(all: HandoverIncident[], fresh: boolean)}
+  <ol>
+    {#each all as m (m.incident.id)}
+      {@const { id } = m.incident}
+      <HandoverRow {desk} row={m} whole={fresh || standsOut(m) || Boolean(form.words[id])} chosen={chosen === id} choose={() => (chosen = chosen === id ? '' : id)}>
+        {#if fresh}
+          <p class="say"><button type="button" onclick={() => (read = { ...read, ...readOf([m]) })}>{say('handover.read')}</button></p>
+        {:else if dispatches && !done && (chosen === id || form.words[id])}
+          <form class="say" onsubmit={(e) => brief(e, id)}>
+            <input
+              type="text"
+              maxlength="2000"
+              aria-label={say('handover.brief.words')}
+              placeholder={say('handover.brief.words')}
+              value={form.words[id] ?? ''}
+              oninput={(e) => (form.words = { ...form.words, [id]: e.currentTarget.value })}
+            />
+            <button type="submit" disabled={!form.words[id]?.trim()}>{say('handover.brief')}</button>
+          </form>
+        {/if}
+      </HandoverRow>
+    {/each}
+  </ol>
+{/snippet}
+
 <Dialog title={say('handover.title')} wide close={leave}>
-  <div class="sheet" bind:this={box}>
+  <div class="sheet">
     <div class="head">
       <label class="post">
         {say('handover.post')}
-        <select value={post} onchange={(e) => (picked = e.currentTarget.value)}>
+        <select value={post} onchange={(e) => ([picked, sheet, read] = [e.currentTarget.value, undefined, undefined])}>
           {#each desk.county.desks as d (d.post)}<option value={d.post}>{stationName(d.post)}</option>{/each}
         </select>
       </label>
@@ -129,76 +159,34 @@
         {#if incoming}<br /><strong>{say('handover.incoming', { person: name(incoming.by), time: timeOf(incoming.at, clock.now) })}</strong>{/if}
       </p>
       <div class="acts">
-        {#if !incoming && !holds && dispatches}<button type="button" class="act" data-first disabled={busy} onclick={() => ask('ask', {})}>{say('handover.ask')}</button>{/if}
-        {#if incoming && clears}<button type="button" disabled={busy} onclick={() => ask('ask', { withdrawn: true })}>{say('handover.withdraw')}</button>{/if}
+        {#if !incoming && !holds && dispatches}<button type="button" class="act" data-first disabled={busy} onclick={() => attempt(() => ask({}))}>{say('handover.ask')}</button>{/if}
+        {#if incoming && clears}<button type="button" disabled={busy} onclick={() => attempt(() => ask({ withdrawn: true }))}>{say('handover.withdraw')}</button>{/if}
         <button type="button" onclick={() => window.print()}>{say('handover.print')}</button>
       </div>
     </div>
-    {#if done}<p role="status" class="ok">✓ {say('handover.done')} {form.whole}</p>{/if}
-    {#if trouble}<p role="alert" class="notice">{trouble}</p>{/if}
     {#if now?.words}<p class="quiet"><Written text={say('handover.last', { words: now.words })} /></p>{/if}
 
     {#if sheet}
-      <h3>
-        {say('handover.open', { n: sheet.matters.length })}
-        {#if incoming}<span class="figures">{left ? say('handover.left', { n: left }) : say('handover.all')}</span>{/if}
-      </h3>
-      <ol>
-        {#each sheet.matters as m (m.incident.id)}
-          {@const i = m.incident}
-          <li class:done={m.acknowledged} class:sealed={i.sealed}>
-            <p class="what">
-              {#if i.drill}<DrillMark />{/if}<DeviceMark of={i} category={desk.county.category(i.category)} />
-              <GradeMark grade={i.grade} />
-              <strong>{categoryWords(desk.county.category(i.category), i.category)}</strong>
-              <span>{sayName('status', i.status)}</span>
-              <span class="told">{placeWords(i.place, desk.county.gridName)}</span>
-              <time class="figures">{timeOf(i.raised_at, clock.now)}</time>
-            </p>
-            {#if i.note}<p class="told"><Written text={i.note} /></p>{/if}
-            {#each m.said as s (s.at + s.by)}
-              <p class="said"><strong>{name(s.by)}</strong> <span class="figures quiet">{timeOf(s.at, clock.now)}</span> <Written text={s.words} /></p>
-            {/each}
-            {#if m.acknowledged}
-              <p class="ok">
-                ✓ {say('handover.acked', { person: name(m.acknowledged.by), time: timeOf(m.acknowledged.at, clock.now) })}
-                <span class="told"><Written text={m.words} /></span>
-                {#if m.provisional}<Recorded />{/if}
-              </p>
-            {:else if mine || !incoming || holds}
-              <div class="say">
-                <input
-                  type="text"
-                  maxlength="2000"
-                  aria-label={say(mine ? 'handover.ack.words' : 'handover.brief.words')}
-                  placeholder={say(mine ? 'handover.ack.words' : 'handover.brief.words')}
-                  value={form.words[i.id] ?? ''}
-                  oninput={(e) => (form.words = { ...form.words, [i.id]: e.currentTarget.value })}
-                />
-                {#if mine}
-                  <button type="button" class="act" data-ack={i.id} onclick={() => acknowledge(m)}>{say('handover.ack')}</button>
-                {:else if dispatches}
-                  <button type="button" onclick={() => brief(m)} disabled={!(form.words[i.id] ?? '').trim()}>{say('handover.brief')}</button>
-                {/if}
-              </div>
-            {/if}
-          </li>
-        {/each}
-      </ol>
-      {#if mine && incoming && !done}
-        <form
-          class="take"
-          onsubmit={(e) => {
-            e.preventDefault();
-            void take(incoming.event);
-          }}
-        >
-          <label>{say('handover.whole')}<textarea rows="2" maxlength="2000" bind:value={form.whole}></textarea></label>
-          <button type="submit" class="act" disabled={busy || left > 0}>{left ? say('handover.left', { n: left }) : say('handover.take')}</button>
-        </form>
-      {/if}
+      <h3>{say('handover.open', { n: rows.length })} {#if dispatches && !mine && !done}<span class="quiet hint">{say('handover.brief.how')}</span>{/if}</h3>
+      {@render list(rows.filter((m) => !unread.includes(m)), false)}
       <p class="print quiet">{say('handover.printed', { time: timeOf(sheet.at, 0) })} · {say('handover.sign')}</p>
     {/if}
+    <div class="foot">
+      {#if unread.length}
+        <section class="unread" aria-labelledby="unread">
+          <h3 id="unread" aria-live="polite">{say('handover.unread', { n: unread.length })}</h3>
+          {@render list(unread, true)}
+        </section>
+      {/if}
+      {#if done}<p role="status" class="ok">✓ {say('handover.done')} {form.whole}</p>{/if}
+      {#if trouble}<p role="alert" class="notice">{trouble}</p>{/if}
+      {#if sheet && mine && incoming && !done}
+        <div class="take">
+          <input type="text" maxlength="2000" aria-label={say('handover.whole')} placeholder={say('handover.whole')} bind:value={form.whole} />
+          <button type="button" class="act" disabled={busy || unread.length > 0} onclick={() => attempt(() => take(incoming.event))}>{say(busy ? 'handover.taking' : 'handover.take', { n: rows.length })}</button>
+        </div>
+      {/if}
+    </div>
   </div>
 </Dialog>
 
@@ -222,58 +210,59 @@
     gap: 8px;
   }
   h3 {
-    display: flex;
-    justify-content: space-between;
-    margin: 14px 0 4px;
-    padding-bottom: 2px;
-    border-bottom: 1px solid var(--line);
+    margin: 8px 0 2px;
     font-size: 15px;
   }
-  li {
-    padding: 8px 0;
-    border-bottom: 1px solid var(--line);
+  .hint {
+    margin-left: 12px;
+    font-weight: 400;
   }
-  .what {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 2px 12px;
-  }
-  .said {
-    padding-left: 10px;
-    border-left: 4px solid var(--act);
+  ol {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(235px, 1fr));
+    column-gap: 16px;
   }
   .ok {
     color: var(--fine);
   }
-  .say {
-    display: flex;
-    gap: 8px;
-    margin-top: 4px;
-  }
-  .say input {
-    flex: 1;
-    min-width: 0;
-  }
+  .say,
   .take {
     display: flex;
-    flex-direction: column;
+    flex-wrap: wrap;
     gap: 8px;
-    margin-top: 12px;
+    padding: 4px 0;
   }
-  .notice {
-    margin-top: 8px;
+  input {
+    flex: 1 1 200px;
+    width: auto;
+  }
+  /* It stays in view, however long the sheet is. */
+  .foot {
+    position: sticky;
+    bottom: -20px;
+    margin-bottom: -20px;
+    padding: 6px 0 12px;
+    background: var(--ground);
+  }
+  .unread {
+    max-height: 35vh;
+    padding: 0 12px;
+    border: 2px solid var(--g2);
+    border-radius: 12px;
+    overflow-y: auto;
   }
   .print {
     display: none;
   }
   @media print {
-    .sealed .told,
-    .sealed .said,
+    .hint,
     .acts,
     .say,
     .take {
       display: none;
+    }
+    .foot {
+      position: static;
     }
     .print {
       display: block;

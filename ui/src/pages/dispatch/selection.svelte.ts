@@ -5,6 +5,7 @@ import { tab } from '../../lib/browser/storage';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { ReadQuestions, type ReadReason } from '../../lib/incident/reads';
 import type { Item } from '../../lib/outbox/outbox.svelte';
+import { takeOwnCall } from './owncall';
 import { inOrder, isWaitingAlarm } from './queue';
 
 const storedAs = 'hive.dispatch.selected';
@@ -81,7 +82,11 @@ export class Selection {
   #followRaised(): void {
     $effect(() => {
       const incident = this.desk.county.incidents.get(this.#raised?.incident ?? '');
-      if (incident) untrack(() => this.select(incident.merged_into ?? incident.id));
+      if (!incident) return;
+      untrack(() => {
+        takeOwnCall(this.desk, incident);
+        this.select(incident.merged_into ?? incident.id);
+      });
     });
   }
 
