@@ -403,7 +403,7 @@
   .frame:not(.still) .way {
     bottom: 34px;
   }
-  /* Nothing may cover the map's credit, however long it is. */
+  /* Nothing may cover the map's credit. */
   .still .way {
     top: 10px;
     bottom: auto;
@@ -422,5 +422,16 @@
   }
   .still .note {
     max-width: calc(100% - 16px);
+  }
+  /* Several lines would cover a phone's map: there the credit has one, and a touch on it shows the rest. */
+  @media (max-width: 600px) {
+    .note {
+      pointer-events: auto;
+    }
+    .note:not(:hover) {
+      overflow: hidden;
+      text-overflow: ellipsis;
+      white-space: nowrap;
+    }
   }
 </style>

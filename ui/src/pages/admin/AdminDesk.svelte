@@ -28,6 +28,7 @@
   let station = $state('');
   let ready = $state(false);
   let part = $state.raw(partOf(location.hash));
+  let nav = $state<HTMLElement>();
   /** A return to the window fires two events. */
   let reloading = false;
 
@@ -45,6 +46,12 @@
   });
 
   onMount(load);
+
+  // On a phone the tabs are one row that scrolls.
+  $effect(() => {
+    const tab = nav?.children[parts.indexOf(part)] as HTMLElement | undefined;
+    if (nav && tab) nav.scrollLeft = tab.offsetLeft - (nav.clientWidth - tab.offsetWidth) / 2;
+  });
 
   /** Reads the list again when the admin returns to it: a command or another admin may have changed it. */
   async function reload(): Promise<void> {
@@ -81,7 +88,7 @@
     <span class="quiet">{session.person?.name}</span>
     <PageButtons />
     <button type="button" class="plain leave" onclick={leave}>{say('app.leave')}</button>
-    <nav>
+    <nav bind:this={nav}>
       {#each parts as p (p.tab)}
         <button type="button" class="plain" aria-pressed={p === part} onclick={() => open(p)}>{say(p.tab)}</button>
       {/each}
@@ -231,9 +238,21 @@
     margin: 12px 0;
   }
   @media (max-width: 480px) {
+    header {
+      padding: 4px 4px 0 10px;
+    }
     h1 {
-      flex: 1 1 0;
+      flex: 1 1 5em;
       font-size: 1.05em;
+    }
+    nav {
+      flex-wrap: nowrap;
+      min-width: 0;
+      overflow-x: auto;
+      white-space: nowrap;
+    }
+    nav > * {
+      flex: none;
     }
     header > .quiet {
       display: none;

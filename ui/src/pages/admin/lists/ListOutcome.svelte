@@ -62,6 +62,6 @@
   }
   button {
     justify-self: start;
-    min-width: 180px;
+    min-width: min(180px, 100%);
   }
 </style>

@@ -118,7 +118,7 @@
   }
   .asks {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(220px, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(220px, 100%), 1fr));
     gap: 12px 16px;
     align-items: end;
     margin: 8px 0;

@@ -118,7 +118,7 @@
   }
   .versions {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(240px, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(240px, 100%), 1fr));
     gap: 12px;
   }
   .versions[aria-busy='true'] {

@@ -76,7 +76,7 @@
   }
   .ticks {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(130px, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(min(130px, 100%), 1fr));
     gap: 0 10px;
   }
   .choice {

@@ -117,7 +117,7 @@
   }
   .filter {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(150px, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(150px, 100%), 1fr));
     gap: 8px 12px;
     max-width: 860px;
   }

@@ -50,7 +50,7 @@
   }
   .filters {
     display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(200px, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(200px, 100%), 1fr));
     gap: 10px;
     margin-bottom: 12px;
   }
