@@ -11,18 +11,26 @@
     const books = isAppointment(r.category) && r.may('wished');
     const ends = !r.askedToEnd && r.may('cancel_requested');
     const writes = r.may('note') && !r.talks;
-    const answers = questionsOf(r).map((q) => stepOf(q.id));
+    /** Details help only while somebody is to come. */
+    const needed = !r.askedToEnd && (r.ringing || !r.alarm);
+    const gaveNumber = !r.talks && r.sent.some((b) => b.kind === 'caller_given');
+    const asked: [boolean, Step][] = [
+      [r.may('last_seen'), 'seen'],
+      [r.may('way_given'), 'heading'],
+      [r.may('way_given'), 'travel'],
+      ...questionsOf(r).map((q): [boolean, Step] => [true, stepOf(q.id)]),
+    ];
+    const answers = asked.filter(([may]) => needed && may).map(([, step]) => step);
+    if (gaveNumber && r.may('caller_given')) answers.push('phone');
     const all: [boolean, Key, (Step | Errand)[]][] = [
-      [ends && r.alarm && Boolean(r.category?.search), 'kiosk.found', ['found']],
-      [ends && r.alarm && !r.category?.search, 'kiosk.fine', ['fine']],
+      [ends && r.ringing && Boolean(r.category?.search), 'kiosk.found', ['found']],
+      [ends && r.ringing && !r.category?.search, 'kiosk.fine', ['fine']],
       [ends && !books, 'kiosk.false', ['mistake']],
-      [writes, 'receipt.photo', ['photo']],
-      [r.ringing && r.uncalled.length > 0 && r.may('emergency_called'), 'kiosk.called', ['called']],
+      [needed && writes, 'receipt.photo', ['photo']],
+      [needed && r.ringing && r.uncalled.length > 0 && r.may('emergency_called'), 'kiosk.called', ['called']],
       [writes, 'receipt.add', ['words']],
       [answers.length > 0, 'receipt.answers', answers],
-      [r.may('last_seen'), r.incident?.last_seen ? 'lastseen.change' : 'lastseen.answer', ['seen']],
-      [r.may('way_given'), r.incident?.chase?.way ? 'way.change' : 'way.add', ['heading', 'travel']],
-      [r.may('caller_given') && !r.conversation?.may_ring, 'kiosk.callback.give', [r.talks ? 'ring' : 'phone']],
+      [r.may('caller_given') && !gaveNumber && !r.conversation?.may_ring, 'kiosk.callback.give', [r.talks ? 'ring' : 'phone']],
       [r.talks && Boolean(r.conversation?.messages?.some((m) => m.gave_address)), 'talk.address.correct', ['address']],
       [books, 'book.move', ['move']],
       [books, 'book.cancel', ['cancel']],

@@ -2,7 +2,6 @@ import type { zhLastSeen } from '../zh/lastseen';
 
 export const enLastSeen: Record<keyof typeof zhLastSeen, string> = {
   'lastseen.ask': 'When and where were they last seen?',
-  'lastseen.answer': 'Say when and where',
   'lastseen.add': 'Enter last seen',
   'lastseen.change': 'Change last seen',
   'lastseen.when': 'When were they last seen?',

@@ -1,7 +1,6 @@
 // Where and when somebody was last seen, and the place of a clue from a phone without a position.
 export const zhLastSeen = {
   'lastseen.ask': '最后一次看到，是什么时候、在哪里？',
-  'lastseen.answer': '选时间地点',
   'lastseen.add': '填最后看到的时间地点',
   'lastseen.change': '改时间地点',
   'lastseen.when': '最后一次看到是什么时候？',
