@@ -25,7 +25,7 @@ func (r *Rules) SilentStation(name string, at Place, inVillage bool) *Raised {
 	card := Card{
 		What: "站点失联，请看看电源插头",
 		Do:   "看设备和路由器的插头、指示灯；都有电，就拔掉插头再插上",
-		Dont: "不要拆开设备。恢复联系后，这件事会自动撤销",
+		Dont: "不要拆开设备。恢复联系后，这件事会自动结束",
 	}
 	note := name + "联系不上了，在那里报警可能传不出来。请看看设备的电源插头和路由器。"
 	if b := r.silence(categoryFacility, at, note, card); b != nil && inVillage {
@@ -39,7 +39,7 @@ func (r *Rules) Outage(names []string, at Place) *Raised {
 	card := Card{
 		What: "多个站点同时失联",
 		Do:   "向供电所、通信运营商询问是否停电或断网",
-		Dont: "不必逐村派人。恢复联系后，这件事会自动撤销",
+		Dont: "不必逐村派人。恢复联系后，这件事会自动结束",
 	}
 	named := strings.Join(names[:min(len(names), maxNamedSilent)], "、")
 	if len(names) > maxNamedSilent {

@@ -203,9 +203,9 @@ func (p *pockets) answerThreeWays(at string, a *app, in alerts.IncidentID) pushe
 
 func (p *pockets) endsThreeWays(at string, a *app) {
 	p.t.Helper()
-	p.texted(p.gao, at, "已解除", time.Minute)
-	a.shows("已解除")
-	p.picksUp(p.zhang, "已解除")
+	p.texted(p.gao, at, "已结束", time.Minute)
+	a.shows("已结束")
+	p.picksUp(p.zhang, "已结束")
 }
 
 func TestWithEveryPageClosedAnAlarmIsAnsweredByPushTextAndKey(t *testing.T) {
@@ -261,7 +261,7 @@ func TestAVillageThatIsCutOffRingsItsOwnPeopleAndTheDutyNumber(t *testing.T) {
 		time.Sleep(20 * time.Second)
 		p.standDown(post, in)
 		p.endsThreeWays(xinzhuang, a)
-		p.texted(p.duty, xinzhuang, "已解除", time.Minute)
+		p.texted(p.duty, xinzhuang, "已结束", time.Minute)
 	})
 }
 
@@ -319,7 +319,7 @@ func TestAGroupHearsOfAFireAndNeverOfAPoliceMatter(t *testing.T) {
 		time.Sleep(time.Minute)
 		mu.Lock()
 		defer mu.Unlock()
-		if !slices.EqualFunc(posted, []string{"【蜂巢报警】附近发生火情（辛屯村）。拨打119", "【蜂巢报警】附近发生火情（辛屯村）：报警已解除"}, strings.HasPrefix) {
+		if !slices.EqualFunc(posted, []string{"【蜂巢报警】附近发生火情（辛屯村）。拨打119", "【蜂巢报警】附近发生火情（辛屯村）：报警已结束"}, strings.HasPrefix) {
 			p.t.Errorf("the group reads %q", posted)
 		}
 	})

@@ -147,7 +147,7 @@ func TestNoTextOrCallForHelpIsTakenForAReply(t *testing.T) {
 		says(p.lin, post, "到了，里面还有人")
 		p.texted(p.lin, post, "已转给调度台", time.Minute)
 		p.standDown(post, fire)
-		p.texted(p.gao, post, "已解除", time.Minute)
+		p.texted(p.gao, post, "已结束", time.Minute)
 		says(p.gao, post, "好的，谢谢", "2")
 		helps(0)
 

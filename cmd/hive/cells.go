@@ -219,7 +219,7 @@ func (b sessionFlags) changeDirectory(ctx context.Context, to console, path stri
 		return alerts.Mistakef("%s 内没有写入记录，可能是连不上主片区的主站点。更改已保存，写入记录后就生效，届时可用 hive cells 查看",
 			"not recorded within %s: the home cell may have no reachable leader. The change is kept and takes effect once it is recorded; hive cells shows it then", recordTimeout)
 	}
-	fmt.Fprintln(to.out, say("%s：已写入记录，第 %d 条。各站几秒内跟上，未办结的警情随之转移；可用 hive status 查看。",
+	fmt.Fprintln(to.out, say("%s：已写入记录，第 %d 条。各站几秒内跟上，未结束的警情随之转移；可用 hive status 查看。",
 		"%s: on the record as entry %d. Stations follow within seconds, and open incidents migrate; hive status shows it.", done, t.Kept.Index))
 	return nil
 }

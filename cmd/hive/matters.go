@@ -150,7 +150,7 @@ func (c *remote) incidents(ctx context.Context, query client.IncidentQuery) (lis
 	}
 	err = c.get(ctx, query.Path(), &page)
 	if page.Incomplete {
-		err = alerts.Mistakef("站点没来得及从磁盘读出全部已办结的警情。请再试一次，或换一个站点查询",
+		err = alerts.Mistakef("站点没来得及从磁盘读出全部已结束的警情。请再试一次，或换一个站点查询",
 			"the station could not read all closed incidents from its disk in time; try again, or ask another station")
 	}
 	return page.Incidents, page.More, err

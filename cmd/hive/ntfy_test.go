@@ -238,7 +238,7 @@ func TestTheRealNtfyClientHearsAndAnswersAnAlarm(t *testing.T) {
 	post.decide(fire, &alerts.StoodDown{})
 	for k, ended := 1, false; !ended; k++ {
 		m := next(k, "the end is printed")
-		if ended = strings.Contains(m.Title+m.Message, "已解除"); m.ID == alarm.ID || m.Priority == 5 {
+		if ended = strings.Contains(m.Title+m.Message, "已结束"); m.ID == alarm.ID || m.Priority == 5 {
 			t.Errorf("after the answer, this would ring again or replace the alarm: %+v", m)
 		}
 	}

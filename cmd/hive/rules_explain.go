@@ -343,7 +343,7 @@ func roleList(r *alerts.Rules, roles ...alerts.Role) string {
 
 func explainSights(to console, r *alerts.Rules, category string) {
 	fmt.Fprintln(to.out, say("\n各种角色在自己的范围内能看到什么：", "\nWhat each role sees, within its area:"))
-	rows := [][]string{headings("角色,办理中,被派去时,办结后", "ROLE,WHILE OPEN,IF SENT THERE,ONCE CLOSED")}
+	rows := [][]string{headings("角色,办理中,被派去时,结束后", "ROLE,WHILE OPEN,IF SENT THERE,ONCE CLOSED")}
 	sight := func(s alerts.Sight) string { return nameOrID(sightNames[s], s) }
 	for _, s := range r.RoleSights(category) {
 		rows = append(rows, []string{roleList(r, s.Role), sight(s.Open), sight(s.Sent), sight(s.Done)})

@@ -63,7 +63,7 @@ func printStatus(to console, m api.MeshInfo) {
 	}
 	printSection(to, say("磁盘", "disk"), headings("空间,剩余 MB,占位文件,写入失败,故障", "room,free MB,ballast,failed writes,trouble"),
 		[]string{stateWord(m.Disk.Level), formatUint(m.Disk.Free >> 20), yesNo(m.Disk.Ballast), formatUint(m.Disk.Failed), troubleCell(m.Disk.Error)})
-	printSection(to, say("警情", "incidents"), append(headings("已保存,未办结", "held,open"), say("占用内存 MB", "memory in use, MB")),
+	printSection(to, say("警情", "incidents"), append(headings("已保存,未结束", "held,open"), say("占用内存 MB", "memory in use, MB")),
 		[]string{strconv.Itoa(m.Held.Incidents), strconv.Itoa(m.Held.Open), formatUint(m.Held.Memory >> 20)})
 	printMembers(to, m)
 	printRecords(to, m)

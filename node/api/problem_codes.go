@@ -90,7 +90,7 @@ var codesInChinese = map[string]string{
 	"tested_too_often": "测试得太频繁了。请过几分钟再测",
 
 	// The record's verdicts. A live frame has no Chinese, so the screens have words for these too.
-	"busy":       "此人已派往另一件未结警情，请先解除",
+	"busy":       "此人已派往另一件还没结束的警情",
 	"conflict":   "编号已被另一件上报使用",
 	"ended":      "这件事已经结束",
 	"followed":   "所依据的决定未生效",
@@ -112,7 +112,7 @@ var codesInChinese = map[string]string{
 	"conversation_full": "留言已满，不能再写了。请打电话或当面说",
 	"has_left":          "此人已离岗，或届时没有角色，请另选一人",
 	"history_not_made":  "历史正在由记录重建，请稍候再查",
-	"incident_open":     "警情还在处理，处理的人需要这些文字；办结后再删除",
+	"incident_open":     "警情还在处理，处理的人需要这些文字；结束后再删除",
 	"no_alarm":          "这类事不会响铃叫人。请选一个会叫人的类别",
 	"no_chase":          "这件事现在没有在找人，或者还不知道从哪里找起。请查看警情的最新情况",
 	"no_history":        "本站不存历史，请到派出所或中心的站点查",
@@ -124,7 +124,7 @@ var codesInChinese = map[string]string{
 	"unknown_number":    "本站没有这个编号的警情。请核对回执；别的片区的警情，请到中心删除",
 	"not_coming":        "只有答应去的人才能参加搜寻。请先点“我去”，或另选答应去的人",
 	"not_free":          "这一块已经有人在找，或者找过了。请另选一块",
-	"not_over":          "还没有办结，办结后再评价",
+	"not_over":          "这件事还没有结束，结束后再评价",
 	"not_public":        "这类事不通知群众，不用写给群众看的描述",
 	"not_sent":          "没有派您去这件事，不能退回",
 	"not_then":          "目击时间不对，请重填",
@@ -161,7 +161,7 @@ var codesInChinese = map[string]string{
 	"board_closed":  "本县没有开放“平安公示”。要开放，请管理员在规则里打开",
 	"bulletin_full": "通知贴满了，请先撤下一条",
 	"notice_end":    "截止的日子已经过了，或者太远。请另选一天",
-	"unanswered":    "建议要答复了本人才能办结",
+	"unanswered":    "建议要答复了本人才能结束",
 
 	// People, rosters, slips and lists.
 	"bad_list":         "这份名单读不出来。请照模板改好再导入",

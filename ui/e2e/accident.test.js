@@ -20,7 +20,7 @@ inSmallCounty((seats) => {
     const [desk, kiosk, gao, lin, wang] = await Promise.all([
       seats.desk(), seats.kiosk(), seats.phone('vol-gao', { at: xinzhuang }), seats.phone('vol-lin', { at: xinzhuang }), seats.phone('officer-wang'),
     ]);
-    const row = queue(desk).getByRole('button', { name: /交通事故/ });
+    const row = queue(desk).getByRole('button', { name: /出车祸了/ });
     const step = detail(desk).getByRole('region', { name: '下一步' });
 
     await raise(kiosk, 'traffic');
@@ -54,7 +54,7 @@ inSmallCounty((seats) => {
     await desk.getByRole('alert').getByText(/已按回答更正 · 一级/).waitFor();
     await (await tab(desk, '经过')).getByText(/提为一级.*有没有人受伤：有/).waitFor();
     assert.equal(await (await tab(desk, '经过')).getByText('已按回答更正').count(), 3);
-    await desk.getByRole('banner').getByRole('button', { name: /一级.*交通事故.*柴庄子村/ }).waitFor();
+    await desk.getByRole('banner').getByRole('button', { name: /一级.*出车祸了.*柴庄子村/ }).waitFor();
     await shot(desk, 'red');
     await button(detail(desk), /^签收/).click();
     for (const phone of [wang, lin]) {
@@ -82,10 +82,10 @@ inSmallCounty((seats) => {
     await li.post(`/v1/incidents/${id}/events`, { kind: 'stood_down', reason: '伤者已送医' });
     for (const phone of [wang, lin]) await phone.getByText(/请回吧/).waitFor();
     const people = await tab(desk, '人');
-    await people.getByText(/报警已解除/).first().waitFor();
+    await people.getByText(/报警已结束/).first().waitFor();
     assert.doesNotMatch((await detail(desk).innerText()) + (await row.innerText()), /在路上|答应去|还缺/);
     await button(wang, '知道了').click();
-    await button(wang, /交通事故/).first().click();
+    await button(wang, /出车祸了/).first().click();
     await shot(wang, 'stood-down');
     const word = await more(wang, '反馈情况');
     await word.getByRole('textbox').fill('半路遇到救护车');

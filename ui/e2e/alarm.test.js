@@ -58,7 +58,7 @@ inCounty(stations, (here) => {
     await confirm.getByRole('button', { name: '确认上报' }).click();
 
     // The alarm sounds at the other station, under its category's name.
-    const alarm = patrol.getByRole('alertdialog', { name: /疑似拐骗/ });
+    const alarm = patrol.getByRole('alertdialog', { name: /被人带走了/ });
     await alarm.waitFor();
     await until(patrol, before.patrol + 1);
     await until(dispatch, before.dispatch + 1);
@@ -69,7 +69,7 @@ inCounty(stations, (here) => {
     await isSent(kiosk);
     await kiosk.getByText('还没有人答应去').waitFor();
 
-    const row = queue.getByRole('button', { name: /疑似拐骗/ });
+    const row = queue.getByRole('button', { name: /被人带走了/ });
     await row.waitFor();
     await row.getByText(/无人应答|还没有民警去/).waitFor();
     await row.click();
@@ -78,7 +78,7 @@ inCounty(stations, (here) => {
     // An answer stops the alarm on that device, and every screen shows it.
     await alarm.getByRole('button', { name: '我去' }).click();
     await alarm.waitFor({ state: 'detached' });
-    await patrol.getByRole('heading', { name: /疑似拐骗/ }).waitFor();
+    await patrol.getByRole('heading', { name: /被人带走了/ }).waitFor();
     await row.filter({ hasText: '1 人答应去' }).waitFor();
     const detail = dispatch.getByRole('region', { name: '警情详情' });
     await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '答应去' }).first().waitFor();
@@ -88,14 +88,14 @@ inCounty(stations, (here) => {
     // In another tab, the device does not sound again for the same wave.
     const other = await patrol.context().newPage();
     await other.goto(here.county.at('zhangyong', '/patrol'));
-    await other.getByText('疑似拐骗').first().waitFor();
+    await other.getByText('被人带走了').first().waitFor();
     assert.equal(await other.getByRole('alertdialog').count(), 0, 'an answered alarm does not come back');
 
     // An open alarm widens with time, to the phones and kiosks of the next tests.
     await press(dispatch, '解除报警');
     await dispatch.getByRole('dialog').getByRole('textbox').fill('人已找到');
     await dispatch.getByRole('dialog').getByRole('button', { name: '确定' }).click();
-    await kiosk.getByText('报警已解除').waitFor();
+    await kiosk.getByText('报警已结束').waitFor();
     await Promise.all([kiosk, patrol].map((page) => page.context().close()));
   });
 
@@ -105,7 +105,7 @@ inCounty(stations, (here) => {
     await beginShift(patrol);
     await dispatch.getByRole('button', { name: /接警/ }).click();
     const form = dispatch.getByRole('dialog');
-    await form.getByLabel(/^类别/).selectOption({ label: '电信诈骗' });
+    await form.getByLabel(/^类别/).selectOption({ label: '遇到骗子' });
     await sayWhere(form, '辛屯村');
     await form.getByRole('button', { name: '提交' }).click();
     const row = dispatch.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /骗子|诈骗/ });
@@ -176,7 +176,7 @@ inCounty(stations, (here) => {
     await page.clock.fastForward(11_000);
     assert.notEqual(await page.evaluate(() => document.documentElement.dataset.tone), 'first');
     await (await here.county.as('vol-xu')).post('/v1/alerts', { category: 'abduction', place });
-    await page.getByRole('region', { name: '还没签收的警情' }).getByRole('button', { name: /疑似拐骗/ }).waitFor();
+    await page.getByRole('region', { name: '还没签收的警情' }).getByRole('button', { name: /被人带走了/ }).waitFor();
     await page.waitForFunction(() => document.documentElement.dataset.tone === 'first');
     await page.clock.fastForward(11_000);
     assert.equal(await page.evaluate(() => window.polls), 0, 'the hidden desk asks for no candidates');

@@ -188,7 +188,7 @@ test("a text's link opens its alarm on her phone, and nothing in another browser
   await press(xu, '知道了');
   await xu.goto('about:blank');
   await xu.goto(link);
-  await xu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
+  await xu.getByRole('main', { name: /着火了/ }).getByText('报警已结束').waitFor();
   await xu.goto(county.at('hancun-post', '/patrol#00000000'));
   await xu.getByText('看不到 0000 0000 这件事：可能已经结束').waitFor();
   await look(xu, 'link-unseen');
@@ -256,11 +256,11 @@ test('a call for support in a small matter rings at the desk, and comes first in
   await office.post(`/v1/incidents/${incident}/events`, { kind: 'assigned', person: officer.id });
   for (const kind of ['accepted', 'support_requested']) await officer.post(`/v1/incidents/${incident}/events`, { kind });
   await dispatch.mouse.move(0, 0); // no row is added or moved under the pointer
-  await select(dispatch, /矛盾纠纷/);
+  await select(dispatch, /吵架、闹纠纷/);
   await dispatch.getByText('王强请求支援，还没有人应答').waitFor();
   await dispatch.getByRole('alert').filter({ hasText: '王强 请求支援' }).waitFor();
   await dispatch.mouse.move(0, 0);
-  await dispatch.getByRole('region', { name: '警情队列' }).getByRole('listitem').first().filter({ hasText: '矛盾纠纷' }).waitFor();
+  await dispatch.getByRole('region', { name: '警情队列' }).getByRole('listitem').first().filter({ hasText: '吵架、闹纠纷' }).waitFor();
   await look(dispatch, 'support');
 });
 
@@ -281,10 +281,10 @@ test('somebody who is still at the scene can call for support after the alarm ha
 
   await me.post(events, { kind: 'on_scene' });
   await office.post(events, { kind: 'stood_down', reason: '火已扑灭' });
-  await press(liu.getByRole('dialog', { name: '报警已解除' }), '知道了');
+  await press(liu.getByRole('dialog', { name: '报警已结束' }), '知道了');
   await support.waitFor();
   await liu.reload();
-  await liu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
+  await liu.getByRole('main', { name: /着火了/ }).getByText('报警已结束').waitFor();
   await shot(liu, 'after-alarm');
   await press(liu, '办完了');
   await liu.getByRole('button', { name: '办完了' }).waitFor({ state: 'detached' });

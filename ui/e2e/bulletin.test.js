@@ -110,7 +110,7 @@ test('a notice and a proposal, on phones and at the kiosk', { timeout: 240_000 }
   await resident.getByText(/^最晚 .* 答复$/).waitFor();
 
   await touches(member, 'Take, answer and release a proposal', async () => {
-    await press(member, /意见建议/);
+    await press(member, /提建议/);
     await press(member, '我来办');
     await member.getByRole('radio', { name: '采纳', exact: true }).check();
     await member.getByLabel('答复', { exact: true }).fill(answer);

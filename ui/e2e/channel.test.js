@@ -10,7 +10,7 @@ import { County } from './county.js';
 import { sayWhere, select } from './desk.js';
 import { address, box, message, messagesOf as channel, openMessages, write } from './messages.js';
 import { closeSheet, more } from './phone.js';
-import { answer, more as otherThings, skipAll, type } from './receipt.js';
+import { answer, more as otherThings, skipAll, skipTo, type } from './receipt.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 import { hear, speak } from './voice.js';
@@ -103,7 +103,7 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
   await kiosk.getByText(/最后看到 (昨天 )?\d\d:\d\d 辛屯南桥/).waitFor();
   await kiosk.getByText('82 岁，红棉袄').waitFor();
   await otherThings(kiosk, '补充、修改');
-  await kiosk.getByRole('heading', { name: /走失的人/ }).waitFor();
+  await skipTo(kiosk, '走失的人');
   for (const skip = kiosk.getByRole('button', { name: '跳过' }); await skip.count(); await skip.click()) assert.equal(await kiosk.getByText(/最后在哪里/).count(), 0, 'it is asked twice');
   await kiosk.context().close();
 
@@ -113,7 +113,7 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
   assert.equal(Math.round((Date.now() - Date.parse(chase.at)) / 3_600_000), 2);
 
   li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
-  await select(li, /走失人员/);
+  await select(li, /走丢了/);
   await tab(li, '分片');
   await detail(li).getByText(/辛屯南桥，按步行算/).waitFor();
   await shot(li, 'desk-ring');
@@ -130,8 +130,8 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   const wang = await at('hancun-post', '/patrol?person=officer-wang', handset);
   const lin = await at('caojiawu-works', '/patrol?person=vol-lin', handset);
   await tell('officer-wang', { kind: 'led', person: 'officer-wang' });
-  await wang.getByRole('button', { name: /走失人员.*已签收/ }).click();
-  await lin.getByRole('button', { name: /走失人员.*答应去/ }).waitFor();
+  await wang.getByRole('button', { name: /走丢了.*已签收/ }).click();
+  await lin.getByRole('button', { name: /走丢了.*答应去/ }).waitFor();
   await press(wang, '知道了'); // that he leads
   await (await address(wang, '只对民警')).getByPlaceholder('志愿者看不到').waitFor();
   const [[before], [leaderBefore]] = [await tones(lin), await tones(wang)];

@@ -153,7 +153,7 @@ inSmallCounty((seats) => {
     await raise(kiosk, 'fire', { note: '有人哭喊' });
     await lin.getByRole('alertdialog', { name: /着火了/ }).getByRole('button', { name: '我去' }).click();
     await open(/着火了/);
-    await correct({ category: '家庭暴力' }, '以后不能解除保密');
+    await correct({ category: '家里人打人' }, '以后不能解除保密');
     await confirm();
     await lin.getByText(/不用去了/).first().waitFor();
     await Promise.all([shot(lin, 'correct-withdrawn'), shot(kiosk, 'correct-kiosk')]);
@@ -163,7 +163,7 @@ inSmallCounty((seats) => {
     for (const page of [lin, kiosk]) {
       await page.reload();
       await onDuty(page);
-      assert.doesNotMatch(await page.locator('body').innerText(), /家庭暴力|有人哭喊|附近发生/);
+      assert.doesNotMatch(await page.locator('body').innerText(), /家里人打人|有人哭喊|附近发生/);
     }
   });
 });

@@ -64,7 +64,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await kiosk.getByRole('button', { name: '回首页' }).click();
 
     // The dispatcher accepts the booking, appoints the wished time and sends somebody.
-    await select(desk, /入村走访/);
+    await select(desk, /请人上门看看/);
     await detail(desk).getByText('村北第二排，门口有枣树').first().waitFor();
     await detail(desk).getByRole('button', { name: '签收 A' }).click();
     await press(desk, '约时间');
@@ -89,14 +89,14 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await shot(desk, 'dispatch-booking');
 
     // The person sent reads the request, records the result, and raises a hazard found on the way.
-    await worker.getByRole('alertdialog', { name: /入村走访/ }).getByRole('button', { name: '先看看' }).click();
+    await worker.getByRole('alertdialog', { name: /请人上门看看/ }).getByRole('button', { name: '先看看' }).click();
     const work = worker.getByRole('region', { name: '办理' });
     await work.getByText('村北第二排，门口有枣树').waitFor();
     const sheet = await more(worker, '上报发现的问题');
     await sheet.getByLabel('发现了什么').fill('电线老化，接头裸露');
     await sheet.getByRole('button', { name: '上报', exact: true }).click();
     await sheet.getByRole('button', { name: '知道了' }).click();
-    await detail(desk).getByText(/由此上报: 消防隐患/).waitFor();
+    await detail(desk).getByText(/由此上报: 容易着火的地方/).waitFor();
 
     // One form closes it, without the desk.
     await shot(worker, 'patrol-sent');
@@ -109,7 +109,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await worker.getByText('马上报：已走访').waitFor();
     assert.equal(await worker.getByRole('button', { name: /办不了|去不了|办好了/ }).count(), 0);
     await worker.getByText('已经办好了').waitFor();
-    await queue(desk).getByRole('button', { name: /入村走访/ }).waitFor({ state: 'detached' });
+    await queue(desk).getByRole('button', { name: /请人上门看看/ }).waitFor({ state: 'detached' });
     await lookUp();
     await kiosk.getByText('办得怎么样？').waitFor();
     await kiosk.getByRole('button', { name: '满意', exact: true }).click();
@@ -122,7 +122,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     const [hazard] = (await li.get('/v1/incidents?open=true')).incidents;
     await li.post(`/v1/incidents/${hazard.id}/events`, { kind: 'appointed', at: new Date().toISOString() });
     await desk.getByRole('button', { name: /^到期 1/ }).click();
-    await desk.getByRole('dialog', { name: '今日到期' }).getByRole('button', { name: /消防隐患/ }).waitFor();
+    await desk.getByRole('dialog', { name: '今日到期' }).getByRole('button', { name: /容易着火的地方/ }).waitFor();
     await shot(desk, 'dispatch-due');
     await desk.keyboard.press('Escape');
     await worker.context().close();
@@ -133,15 +133,15 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     const volunteer = await onWatch(here, 'xinzhuang', '/patrol', 'vol-lin');
 
     await raise(kiosk, 'abduction');
-    await volunteer.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
+    await volunteer.getByRole('alertdialog', { name: /被人带走了/ }).waitFor();
     await volunteer.getByRole('button', { name: '看地图' }).click();
     await kiosk.getByRole('button', { name: '回首页' }).click();
     await raise(kiosk, 'missing');
-    await volunteer.getByRole('alertdialog', { name: /走失人员/ }).waitFor();
+    await volunteer.getByRole('alertdialog', { name: /走丢了/ }).waitFor();
     await volunteer.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
 
     // The queue row marks the likely duplicate; one key and Enter merge the two.
-    const row = queue(desk).getByRole('button', { name: /走失人员/ });
+    const row = queue(desk).getByRole('button', { name: /走丢了/ });
     await row.getByText(/可能同一件 #\d{4}：同一带/).waitFor();
     await row.click();
     await detail(desk).getByRole('region', { name: '可能是同一件' }).waitFor();
@@ -149,8 +149,8 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
 
     // While the station does not answer, the next incident must not inherit this one's duplicate.
     await desk.route('**/v1/incidents/*/similar', (route) => route.abort());
-    await queue(desk).getByRole('button', { name: /疑似拐骗/ }).click();
-    await detail(desk).getByRole('heading', { name: /^疑似拐骗/ }).waitFor();
+    await queue(desk).getByRole('button', { name: /被人带走了/ }).click();
+    await detail(desk).getByRole('heading', { name: /^被人带走了/ }).waitFor();
     assert.equal(await detail(desk).getByRole('region', { name: '可能是同一件' }).count(), 0);
     await desk.unrouteAll();
     await row.click();
@@ -165,13 +165,13 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await notice.waitFor();
     await shot(volunteer, 'patrol-merged');
     await notice.getByRole('button', { name: '接着找' }).click();
-    await volunteer.getByRole('heading', { name: /疑似拐骗/ }).waitFor();
+    await volunteer.getByRole('heading', { name: /被人带走了/ }).waitFor();
     await volunteer.getByRole('button', { name: /^(我去|出发)$/ }).waitFor();
 
     // What the kiosk adds to its merged report appears in the incident that continues.
     await kiosk.getByText('已与另一件合并处理').waitFor();
     await addNote(kiosk, '往东上了大路');
-    const kept = queue(desk).getByRole('button', { name: /疑似拐骗/ });
+    const kept = queue(desk).getByRole('button', { name: /被人带走了/ });
     await kept.getByText('并入后新情况 1').waitFor();
     await kept.click();
     const merged = (await tab(desk, '经过')).getByRole('region', { name: '已并入本件' });
@@ -182,7 +182,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await merged.getByRole('button', { name: '撤销合并' }).click();
     await desk.getByRole('dialog').getByRole('textbox').fill('是两个人');
     await desk.getByRole('button', { name: '确定' }).click();
-    await queue(desk).getByRole('button', { name: /走失人员/ }).waitFor();
+    await queue(desk).getByRole('button', { name: /走丢了/ }).waitFor();
 
     // The receipt of a merged report ends with the other incident, long before the page would ask by itself.
     const li = await here.county.as('disp-li');
@@ -193,7 +193,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await li.post(`/v1/incidents/${missing}/events`, { kind: 'merged', into: abduction });
     await asked;
     await li.post(`/v1/incidents/${abduction}/events`, { kind: 'cancelled', reason: '测试完毕' });
-    await kiosk.getByText('这件事已撤销或未受理').waitFor({ timeout: 20_000 });
+    await kiosk.getByText('这件事已结束，不再办理').waitFor({ timeout: 20_000 });
     assert.deepEqual({ strangers, failures }, { strangers: [], failures: [] });
   });
 });

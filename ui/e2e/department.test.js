@@ -80,7 +80,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await kiosk.getByLabel(/^情况/).fill('村口路灯三天不亮');
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
-  await select(desk, /公共设施/);
+  await select(desk, /路灯、水电、路坏了/);
   let touches = 0;
   const touch = async (what) => {
     await what.click();
@@ -97,11 +97,11 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await kiosk.getByRole('heading', { name: '供电所办理中' }).waitFor();
   await shot(kiosk, 'kiosk');
 
-  await matter(power, /公共设施/).waitFor();
+  await matter(power, /路灯、水电、路坏了/).waitFor();
   assert.equal(await power.getByRole('alertdialog').count(), 0, 'it rang');
-  assert.equal(await court.getByRole('button', { name: /公共设施/ }).count(), 0, 'another department sees it');
+  assert.equal(await court.getByRole('button', { name: /路灯、水电、路坏了/ }).count(), 0, 'another department sees it');
   await shot(power, 'list');
-  await matter(power, /公共设施/).click();
+  await matter(power, /路灯、水电、路坏了/).click();
   await power.getByText('村口路灯三天不亮').waitFor();
   await power.getByRole('button', { name: '接单' }).click();
   const form = power.getByRole('region', { name: '部门办理' }).locator('form');
@@ -123,7 +123,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   const end = desk.getByRole('dialog');
   await end.getByLabel(/^\s*结果/).selectOption({ label: '已修复' });
   await end.getByRole('button', { name: '确定' }).click();
-  await detail(desk).locator('.state').getByText('已办结', { exact: true }).waitFor();
+  await detail(desk).locator('.state').getByText('已结束', { exact: true }).waitFor();
 
   await power.getByText('已经办好了').waitFor();
   await press(desk, '重办');

@@ -120,8 +120,8 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
 
 test('a missing person is described, reported twice, said to be found by mistake, and found', { timeout: 300_000 }, async () => {
   const id = await raise('missing', 'xinzhuang', '村东头大槐树', { answers: { person: '82 岁奶奶，灰布衫' } });
-  const number = await row(li, /走失人员/).getByText(/^#\d{4}$/).textContent();
-  await row(li, /走失人员/).click();
+  const number = await row(li, /走丢了/).getByText(/^#\d{4}$/).textContent();
+  await row(li, /走丢了/).click();
   await detail(li).getByText('82 岁奶奶，灰布衫').first().waitFor();
   const form = await edit(li, '情况');
   await form.getByLabel(/^走失的人/).fill('82 岁奶奶，灰布衫，左腿不便');
@@ -133,7 +133,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   const touch = (page, name) => page.getByRole('button', { name, exact: true }).click();
   await li.getByRole('button', { name: /^接警/ }).click();
   const call = li.getByRole('dialog');
-  await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
+  await call.getByLabel(/^类别/).selectOption({ label: '走丢了' });
   await sayWhere(call, '辛屯村');
   await call.getByLabel(/^回电号码/).fill('138 0000 0002');
   await call.getByLabel(/^情况/).fill('我妈早上出门没回来');
@@ -143,14 +143,14 @@ test('a missing person is described, reported twice, said to be found by mistake
   await (await particulars(li)).getByText(/又一位报警人.*138 0000 0002.*我妈早上出门没回来/).waitFor();
   await li.keyboard.press('Escape');
   const kiosk = await at('/kiosk', 'xinzhuang', { viewport: { width: 1024, height: 768 } });
-  await kiosk.getByText('走失人员').first().waitFor();
+  await kiosk.getByText('走丢了').first().waitFor();
   const again = await ask('xinzhuang', 'kiosk', '/v1/alerts', { category: 'abduction' });
-  await row(li, /疑似拐骗/).click();
+  await row(li, /被人带走了/).click();
   await detail(li).getByRole('button', { name: /^合并/ }).first().click();
   await touch(li.getByRole('dialog'), '确定');
   await detail(li).locator('.state').getByText(number).waitFor();
   await li.reload();
-  await row(li, /走失人员/).click();
+  await row(li, /走丢了/).click();
   await detail(li).getByRole('link', { name: '回电 138 0000 0002' }).waitFor();
 
   while (await kiosk.getByRole('button', { name: '知道了' }).count()) await kiosk.getByRole('button', { name: '知道了' }).first().click();
@@ -176,7 +176,7 @@ test('a missing person is described, reported twice, said to be found by mistake
     await add(fire.id, person, { kind: 'declined' }); // or it would ring over the search
     await add(id, person, { kind: 'accepted' });
     const page = await at(`/patrol?person=${person}`, 'hancun-post', { viewport: { width: 390, height: 844 } });
-    await page.getByRole('button', { name: /走失人员.*村东头大槐树/ }).first().click();
+    await page.getByRole('button', { name: /走丢了.*村东头大槐树/ }).first().click();
     return page;
   };
   const [lin, wang] = [await searcher('vol-lin'), await searcher('officer-wang')];
@@ -191,9 +191,9 @@ test('a missing person is described, reported twice, said to be found by mistake
   await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
   await shot(li, 'found-said');
   await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
-  await li.getByRole('dialog', { name: /^找到了：走失人员/ }).getByLabel('已找到，平安').waitFor();
+  await li.getByRole('dialog', { name: /^找到了：走丢了/ }).getByLabel('已找到，平安').waitFor();
   await li.keyboard.press('Enter');
-  await detail(li).locator('.state').getByText('已办结').waitFor();
+  await detail(li).locator('.state').getByText('已结束').waitFor();
   assert.equal(await (await button(li, '扩大')).count(), 0);
   await kiosk.getByRole('heading', { name: '人找到了，平安' }).waitFor();
   await Promise.all([kiosk, lin, wang].map((page) => page.context().close()));
@@ -206,7 +206,7 @@ test('incidents to verify and to call about have lists of their own', { timeout:
   await add(id, 'disp-zhao', { kind: 'resolved', code: '已办妥', words: '已排干' });
   const mine = queue(li).getByRole('button', { name: /^等核查/ });
   await mine.click();
-  await row(li, /其他 · 韩村村/).click();
+  await row(li, /别的事 · 韩村村/).click();
   await shot(li, 'to-check');
   await press(li, '核查');
   await li.getByRole('dialog').getByRole('button', { name: '确定' }).click();
@@ -217,7 +217,7 @@ test('incidents to verify and to call about have lists of their own', { timeout:
 
   const caller = await at('/dispatch?person=caller-bai');
   await queue(caller).getByRole('button', { name: '等回访 1', pressed: true }).waitFor();
-  await row(caller, /其他 · 韩村村/).click();
+  await row(caller, /别的事 · 韩村村/).click();
   await detail(caller).getByRole('link', { name: '回电 0316-6600123' }).waitFor();
   await shot(caller, 'to-call');
   await press(caller, '回访');
@@ -230,10 +230,10 @@ test('incidents to verify and to call about have lists of their own', { timeout:
   // The search finds the incident by telephone number and by the last four digits of its own number.
   await li.keyboard.press('/');
   await li.keyboard.type('6600123');
-  await row(li, /其他 · 韩村村/).waitFor();
-  const number = (await row(li, /其他 · 韩村村/).getByText(/^#\d{4}$/).textContent()).slice(1);
+  await row(li, /别的事 · 韩村村/).waitFor();
+  const number = (await row(li, /别的事 · 韩村村/).getByText(/^#\d{4}$/).textContent()).slice(1);
   await queue(li).getByRole('searchbox').fill(number);
-  await row(li, /其他 · 韩村村/).waitFor();
+  await row(li, /别的事 · 韩村村/).waitFor();
   await li.keyboard.press('Escape');
   await queue(li).getByRole('button', { name: /^未办结/ }).click();
 });
@@ -244,19 +244,19 @@ test('an alarm is never covered, moves no row under the pointer, and is announce
   const before = { top: (await first.boundingBox()).y, name: await first.textContent() };
   await raise('abduction', 'zhangyong', '村口', {}, 'zhangyong');
   const ringing = li.getByRole('region', { name: '还没签收的警情' });
-  await ringing.getByRole('button', { name: /疑似拐骗/ }).waitFor();
+  await ringing.getByRole('button', { name: /被人带走了/ }).waitFor();
   await queue(li).getByRole('button', { name: /^1 件新警情/ }).waitFor();
   assert.equal((await first.boundingBox()).y, before.top);
   assert.equal((await first.textContent()).slice(0, 10), before.name.slice(0, 10));
-  await li.locator('[aria-live="assertive"]').getByText(/新警情：一级 疑似拐骗/).waitFor({ state: 'attached' });
+  await li.locator('[aria-live="assertive"]').getByText(/新警情：一级 被人带走了/).waitFor({ state: 'attached' });
 
   await li.keyboard.press('n');
   await li.getByRole('dialog').getByLabel(/^情况/).fill('还没写完');
   await shot(li, 'covered');
   // No dialog covers the alarm in the header: a click reaches it.
-  await ringing.getByRole('button', { name: /疑似拐骗/ }).click();
+  await ringing.getByRole('button', { name: /被人带走了/ }).click();
   await li.getByRole('dialog').waitFor({ state: 'detached' });
-  await detail(li).getByRole('heading', { name: /^疑似拐骗/ }).waitFor();
+  await detail(li).getByRole('heading', { name: /^被人带走了/ }).waitFor();
   await li.keyboard.press('a');
   await ringing.waitFor({ state: 'detached' });
   assert.equal(await li.locator('[aria-live="assertive"]').textContent(), '');

@@ -23,7 +23,7 @@ async function at(here, person, closed) {
 }
 
 const detail = (page) => page.getByRole('region', { name: '警情详情' });
-const choose = (page) => page.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /矛盾纠纷/ }).click();
+const choose = (page) => page.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /吵架、闹纠纷/ }).click();
 const status = (page, word) => detail(page).locator('.state').getByText(word, { exact: true }).waitFor();
 
 /** Opens a form by its button, fills it in and submits it. */
@@ -47,16 +47,15 @@ inCounty(['hancun-post'], (here) => {
     const li = await at(here, 'disp-li', true);
     await li.getByRole('button', { name: /接警/ }).click();
     const form = li.getByRole('dialog');
-    await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
+    await form.getByLabel(/^类别/).selectOption({ label: '吵架、闹纠纷' });
     await sayWhere(form, '辛屯村');
     await form.getByLabel(/^情况/).fill('两家为房檐滴水争吵');
     await form.getByRole('button', { name: '提交' }).click();
     await choose(li);
-    await press(li, '签收');
-    await status(li, '已签收');
+    await status(li, '已签收'); // she typed it herself
 
     // Closing too early: the desk names the missing step before anything is typed, and opens its form.
-    await detail(li).getByText(/办结前还缺.*分别听取双方/).waitFor();
+    await detail(li).getByText(/结束前还缺.*分别听取双方/).waitFor();
     await press(li, '办结');
     const end = li.getByRole('dialog');
     await end.getByLabel(/^\s*结果/).selectOption({ label: '调解成功' });
@@ -65,10 +64,10 @@ inCounty(['hancun-post'], (here) => {
     await end.getByRole('button', { name: '记下“分别听取双方”' }).click();
     await end.getByLabel(/^\s*说明/).fill('东家说雨天滴水，西家说房檐早就如此');
     await end.getByRole('button', { name: '确定' }).click();
-    await detail(li).getByText(/办结前还缺/).waitFor({ state: 'detached' });
+    await detail(li).getByText(/结束前还缺/).waitFor({ state: 'detached' });
     await status(li, '处置中');
     await fill(li, '办结', { 结果: '当事人撤回', 依据: '双方自愿撤回' });
-    await status(li, '已办结');
+    await status(li, '已结束');
     await shot(li, 'dispatch-resolved');
 
     // Whoever resolved an incident cannot verify it; another dispatcher can.
@@ -126,7 +125,7 @@ inCounty(['hancun-post'], (here) => {
     await report('已经过去了');
     await receipt(ren).getByText('现在没有叫民警上门').waitFor();
     await shot(ren, 'home-over');
-    await li.getByRole('alert').getByRole('button', { name: /没有叫民警.*家庭暴力/ }).click();
+    await li.getByRole('alert').getByRole('button', { name: /没有叫民警.*家里人打人/ }).click();
     await li.locator('html[data-tone=sighted]').waitFor();
     await detail(li).getByRole('button', { name: '处置这件事' }).click();
     await detail(li).getByText(/事情已经过去了/).waitFor();
@@ -137,7 +136,7 @@ inCounty(['hancun-post'], (here) => {
     await touch('回首页');
 
     await report();
-    await wang.getByRole('alertdialog', { name: /家庭暴力/ }).waitFor();
+    await wang.getByRole('alertdialog', { name: /家里人打人/ }).waitFor();
     await touch('回首页');
     await ren.getByRole('group', { name: '出了什么事？' }).waitFor();
     assert.equal(await ren.getByRole('list', { name: '我报过的' }).count(), 0);

@@ -53,9 +53,9 @@ inSmallCounty((seats) => {
     await Promise.all(villagers.map(accepts));
     await reads(wang.getByRole('alertdialog'), '点名请您前往');
     await reads(rows(li).first(), '3 人答应去');
-    assert.match(await rows(li).first().innerText(), /疑似拐骗[^]*还没有民警去/);
+    assert.match(await rows(li).first().innerText(), /被人带走了[^]*还没有民警去/);
     assert.match(await rows(li).first().getAttribute('class'), /rings/, 'the row is red');
-    const ringing = li.locator('button.alarm').filter({ hasText: '疑似拐骗' });
+    const ringing = li.locator('button.alarm').filter({ hasText: '被人带走了' });
     await ringing.click();
     await proposal(li, '王强').waitFor();
     await reads(kiosk, '派出所还没人接');
@@ -74,7 +74,7 @@ inSmallCounty((seats) => {
 
     await press(li, '签收');
     await gone(ringing);
-    await reads(kiosk, '派出所接警了');
+    await reads(kiosk, '派出所接手了');
     await accepts(wang);
     await kiosk.getByText('民警', { exact: true }).waitFor(); // a box holds only its own people's names
     await reads(rows(li).first(), '还缺 民警');
@@ -85,7 +85,7 @@ inSmallCounty((seats) => {
     await stayAt(kiosk);
     await li.getByRole('button', { name: /^接警/ }).click();
     const call = li.getByRole('dialog');
-    await call.getByLabel(/^类别/).selectOption({ label: '走失人员' });
+    await call.getByLabel(/^类别/).selectOption({ label: '走丢了' });
     await call.getByRole('combobox', { name: /^地点/ }).fill('辛屯南桥');
     for (const key of ['ArrowDown', 'Enter']) await li.keyboard.press(key);
     await reads(call, '定在：辛屯南桥');
@@ -96,7 +96,7 @@ inSmallCounty((seats) => {
     await detail(li).getByRole('link', { name: '回电 138 0000 0002' }).waitFor();
     await reads(await particulars(li), /又一位报警人.*138 0000 0002.*我闺女/);
     await li.keyboard.press('Escape');
-    await detail(li).getByRole('heading', { name: /疑似拐骗/ }).waitFor();
+    await detail(li).getByRole('heading', { name: /被人带走了/ }).waitFor();
 
     // A searcher takes a stranger for her.
     await stayAt(kiosk);
@@ -137,7 +137,7 @@ inSmallCounty((seats) => {
     await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
     await li.getByRole('dialog').getByRole('button', { name: /^确认，结束搜寻/ }).click();
     await stayAt(kiosk);
-    await status(li, '已办结');
+    await status(li, '已结束');
     assert.ok(await inSight(detail(li).getByText(/^已找到，平安/).first()), 'the outcome comes first');
     for (const phone of [...villagers, wang]) {
       await reads(phone, '人找到了');
@@ -151,7 +151,7 @@ inSmallCounty((seats) => {
     const opens = async (person, step) => {
       const desk = await seats.desk(person);
       await desk.getByRole('button', { name: new RegExp(`^等${step}`) }).click();
-      await select(desk, /疑似拐骗/);
+      await select(desk, /被人带走了/);
       await press(desk, step);
       return desk.getByRole('dialog');
     };

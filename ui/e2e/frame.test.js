@@ -34,7 +34,7 @@ inSmallCounty((seats) => {
     await worst.fillQueue();
     const desk = await seats.desk();
     await worst.showPeople(await seats.page({}));
-    await select(desk, /疑似拐骗/);
+    await select(desk, /被人带走了/);
     await desk.mouse.move(640, 360);
     await worst.untaken();
     await worst.order();
@@ -51,7 +51,7 @@ inSmallCounty((seats) => {
       queue(desk).getByRole('button', { name: /^还有 \d+ 件，都有人在办/ }),
       queue(desk).getByRole('button', { name: '村里自己在办 22 件' }),
       desk.getByRole('button', { name: '空闲警力 1 人' }),
-      detail.getByRole('heading', { name: /疑似拐骗/ }),
+      detail.getByRole('heading', { name: /被人带走了/ }),
       detail.getByText(description).first(),
       detail.getByRole('button', { name: /^派.*陈亮/ }),
       detail.getByRole('button', { name: /^找到了/ }),
@@ -98,7 +98,7 @@ inSmallCounty((seats) => {
   test('a searcher has the whole order, whom to look for, her sector and her next step in view', async () => {
     await worst.act('vol-xu', { kind: 'checked_in', minutes: 8 });
     const xu = await phoneOf('vol-xu');
-    await matter(xu, /疑似拐骗/).click();
+    await matter(xu, /被人带走了/).click();
     const map = xu.getByRole('region', { name: /地图/ });
     const needed = [xu.getByText(order), button(xu, '收到'), xu.getByText(description), xu.getByText(/^最后看到.*往南/), xu.getByText('您在找 2 号片'), button(xu, '找完了，没有'), button(xu, '看到了')];
     await assertPhone(xu, 'searcher', needed, { roomy: [map, button(xu, /分钟内报平安/)], tight: [button(xu, '看地图')] });
@@ -113,7 +113,7 @@ inSmallCounty((seats) => {
 
   test('the leader has a call for support, three tabs and 找到了 in view', async () => {
     const wang = await phoneOf('officer-wang');
-    await matter(wang, /疑似拐骗/).click();
+    await matter(wang, /被人带走了/).click();
     await worst.callForSupport();
     await wang.getByRole('alertdialog').getByRole('button', { name: '收到' }).click();
     const needed = [wang.getByText(/林晓 ?请求支援/), button(wang, '我去支援'), wang.getByText(description), wang.getByText(/^最后看到.*往南/), wang.getByRole('tablist'), ...['对大家喊话', '找到了', '看到了'].map((name) => button(wang, name))];
@@ -125,10 +125,10 @@ inSmallCounty((seats) => {
 
     // The caller's search stays open across a reload, and her call leaves the description in view.
     const lin = await phoneOf('vol-lin');
-    await matter(lin, /疑似拐骗/).click();
+    await matter(lin, /被人带走了/).click();
     await button(lin, '收到').click();
     await lin.reload();
-    await lin.getByRole('heading', { level: 1, name: /疑似拐骗/ }).click();
+    await lin.getByRole('heading', { level: 1, name: /被人带走了/ }).click();
     await lin.setViewportSize(largeText);
     await assertFrame(lin, 'phone', [button(lin, '没事了'), lin.getByText('还没有人应答'), lin.getByText(description), lin.getByText(/^最后看到/), lin.getByText('您在找 5 号片')]);
     await shot(lin, 'caller');
@@ -137,11 +137,11 @@ inSmallCounty((seats) => {
 
   test('the desk and the leader each give out a sector, which is free until its person takes it', async () => {
     const he = await phoneOf('inf-he');
-    await matter(he, /疑似拐骗/).click();
+    await matter(he, /被人带走了/).click();
     await button(he, '收到').click();
     await he.getByText('请您找 4 号片').waitFor();
     const desk = await seats.desk();
-    await select(desk, /疑似拐骗/);
+    await select(desk, /被人带走了/);
     await desk.getByRole('tab', { name: /^分片/ }).click();
     await desk.getByRole('button', { name: '交给 何春生' }).click();
     await desk.getByRole('button', { name: '4 号片 等何春生答应' }).waitFor();
@@ -239,7 +239,7 @@ inSmallCounty((seats) => {
     await lin.getByText(/^步行 \d+ 分钟/).waitFor(); // she stands at the kiosk
     await shot(lin, 'landmark');
     const desk = await seats.desk();
-    await select(desk, /交通事故/);
+    await select(desk, /出车祸了/);
     await assertFrame(desk, 'desk', [desk.getByText('辛屯村西头，有没有人受伤：有')]);
   });
 });

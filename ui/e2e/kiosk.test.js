@@ -101,7 +101,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   const kiosk = await at('xinzhuang');
   const neighbour = await at('zhangyong');
   await raise(kiosk, 'missing', { note: '王桂兰，82 岁' });
-  await alarm(neighbour, /走失人员/).waitFor();
+  await alarm(neighbour, /走丢了/).waitFor();
   const [missing] = await incidents('missing');
   const go = (person, kind) => as(person, `/v1/incidents/${missing.id}/events`, { kind });
   await go('grid-zhou', 'accepted');
@@ -117,7 +117,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   assert.equal(await neighbour.getByText('王桂兰').count(), 0);
   await shot(kiosk, 'describe');
   await type(kiosk, '82 岁奶奶，灰布衫，左腿不便');
-  await alarm(neighbour, /走失人员/).getByRole('heading', { name: '82 岁奶奶，灰布衫，左腿不便' }).waitFor();
+  await alarm(neighbour, /走丢了/).getByRole('heading', { name: '82 岁奶奶，灰布衫，左腿不便' }).waitFor();
   await shot(neighbour, 'alarm-described');
   await more(neighbour, 'English');
   await alarm(neighbour, /Missing person/).getByText('Do not frighten by shouting, do not go into water alone').waitFor();

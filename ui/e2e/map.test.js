@@ -69,8 +69,8 @@ inSmallCounty((seats) => {
     assert.match(await list.getByRole('listitem').first().innerText(), /着火了/);
     assert.deepEqual(await violations(desk), []);
     await shot(desk, 'map-merged');
-    await list.getByRole('button', { name: /矛盾纠纷/ }).click();
-    await desk.getByRole('region', { name: '警情详情' }).getByRole('heading', { name: /矛盾纠纷/ }).waitFor();
+    await list.getByRole('button', { name: /吵架、闹纠纷/ }).click();
+    await desk.getByRole('region', { name: '警情详情' }).getByRole('heading', { name: /吵架、闹纠纷/ }).waitFor();
     await redAt(desk, 0, 0);
     await shot(desk, 'map-chosen-beside');
     assert.deepEqual((await api.get('/v1/similar')).similar, {}, 'sharing a village makes no duplicates');
@@ -135,7 +135,7 @@ inSmallCounty((seats) => {
   });
 
   test("a call is placed by a landmark's name in a longer text, or by its initials", async () => {
-    await call('公共设施', '李家庄');
+    await call('路灯、水电、路坏了', '李家庄');
     assert.match(await desk.getByRole('combobox', { name: /^地点/ }).evaluate((e) => e.validationMessage), /^还没定位置/);
     await desk.getByRole('combobox', { name: /^地点/ }).fill('xt');
     await desk.getByRole('option', { name: '辛屯小学 · 辛屯村' }).waitFor();
@@ -174,7 +174,7 @@ inSmallCounty((seats) => {
     await bring('county.pmtiles', Buffer.from(bytes), '某图商', '高德、腾讯地图的');
     assert.equal((await api.get('/v1/map')).map.datum, 'gcj02');
 
-    await call('公共设施', '辛屯村');
+    await call('路灯、水电、路坏了', '辛屯村');
     await desk.getByRole('button', { name: '地图上标' }).click();
     const small = desk.getByRole('region', { name: '点一下，标出地点' });
     await small.getByText('某图商').waitFor();

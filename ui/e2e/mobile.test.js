@@ -101,7 +101,7 @@ test("a phone that was invited at the village's box enrols at the post, and hear
 
   await kiosk.getByRole('dialog').getByRole('button', { name: '完成' }).click();
   await report(kiosk, 'missing');
-  await volunteer.getByRole('alertdialog', { name: /走失人员/ }).waitFor();
+  await volunteer.getByRole('alertdialog', { name: /走丢了/ }).waitFor();
   await volunteer.context().close();
   await kiosk.context().close();
 });

@@ -83,11 +83,11 @@ inSmallCounty((seats) => {
     assert.equal(await kiosk.getByText(/水塘|消火栓/).count(), 0);
     await li.post(`/v1/incidents/${first}/events`, { kind: 'stood_down', reason: '没事了' });
     await done.click();
-    await bar(kiosk).getByRole('button', { name: /报警已解除.*有人病了伤了|有人病了伤了.*报警已解除/ }).waitFor();
+    await bar(kiosk).getByRole('button', { name: /报警已结束.*有人病了伤了|有人病了伤了.*报警已结束/ }).waitFor();
     await shot(kiosk, 'nearby-ended');
     await raise(kiosk, 'fire');
     await isSent(kiosk);
-    assert.equal(await kiosk.getByText('报警已解除').count(), 0);
+    assert.equal(await kiosk.getByText('报警已结束').count(), 0);
     await shot(kiosk, 'nearby-receipt-fire');
   });
 });

@@ -57,7 +57,7 @@ inSmallCounty((seats) => {
     await send(far);
     await alarm(phone, /火/).getByText('派您去').waitFor();
     await callOff(far);
-    await phone.getByRole('dialog', { name: /已撤销/ }).waitFor();
+    await phone.getByRole('dialog', { name: /已结束：不用处理/ }).waitFor();
     assert.equal(await alarm(phone, /火/).count(), 0);
   });
 
@@ -98,7 +98,7 @@ inSmallCounty((seats) => {
     await callOff(fire);
 
     await raise('domestic_violence', { note: '丈夫打我，拿着刀' });
-    await alarm(wang, /家庭暴力/).getByText('报警人留了话').waitFor();
+    await alarm(wang, /家里人打人/).getByText('报警人留了话').waitFor();
     assert.equal(await wang.getByText('拿着刀').count(), 0);
     const opened = wang.waitForRequest(/\/v1\/incidents\/[^/]+$/);
     await button(wang, '我去').click();
@@ -211,7 +211,7 @@ inSmallCounty((seats) => {
   test('an alarm that becomes sealed leaves phones and the kiosk, also a phone that was away', { timeout }, async () => {
     const [kiosk, away] = [await seats.kiosk(), await seats.phone('vol-gao', { at: xinzhuang })];
     await raise('traffic');
-    for (const page of [kiosk, away, phone]) await alarm(page, /./).getByText('附近发生交通事故').waitFor();
+    for (const page of [kiosk, away, phone]) await alarm(page, /./).getByText('附近出车祸了').waitFor();
     await button(phone, '我去').click();
     await button(phone, '出发').waitFor();
     await away.goto('about:blank');

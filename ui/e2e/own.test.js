@@ -65,11 +65,11 @@ test('people enrol in a county, handle one incident, and a phone keeps working w
   const kiosk = await at(desk);
   await kiosk.goto(county.kiosk('xinzhuang'));
   await raise(kiosk, 'missing');
-  const alarm = volunteer.getByRole('alertdialog', { name: /走失人员/ });
+  const alarm = volunteer.getByRole('alertdialog', { name: /走丢了/ });
   await alarm.waitFor();
   await shot(volunteer, 'alarm');
   await alarm.getByRole('button', { name: '我去' }).click();
-  await queue(dispatch).getByRole('button', { name: /走失人员/ }).click();
+  await queue(dispatch).getByRole('button', { name: /走丢了/ }).click();
   const detail = dispatch.getByRole('region', { name: '警情详情' });
   await detail.getByRole('listitem').filter({ hasText: '徐芳' }).filter({ hasText: '答应去' }).first().waitFor();
   await send(dispatch, '王强');

@@ -63,7 +63,7 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   await page.getByText('已连接').waitFor();
   await page.getByRole('button', { name: /接警/ }).click();
   const form = page.getByRole('dialog').filter({ has: page.getByLabel(/^情况/) });
-  await form.getByLabel(/^类别/).selectOption({ label: '矛盾纠纷' });
+  await form.getByLabel(/^类别/).selectOption({ label: '吵架、闹纠纷' });
   await sayWhere(form, '辛屯村');
   await form.getByLabel(/^情况/).fill('两家为房檐滴水争吵');
 
@@ -80,7 +80,7 @@ test('a dispatcher takes over a desk in one step, and the input stays', { timeou
   assert.equal(await form.getByLabel(/^情况/).inputValue(), '两家为房檐滴水争吵');
   await shot(page, 'changed');
   await form.getByRole('button', { name: '提交' }).click();
-  await select(page, /矛盾纠纷/);
+  await select(page, /吵架、闹纠纷/);
   await (await timeline(page)).getByRole('listitem').filter({ hasText: '赵海' }).first().waitFor();
   await page.context().close();
 });
@@ -157,7 +157,7 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   await enrolPhone(first, guo.link);
 
   await raiseAt('xinzhuang', 'missing');
-  const [one, two] = [first, second].map((p) => p.getByRole('alertdialog', { name: /走失人员/ }));
+  const [one, two] = [first, second].map((p) => p.getByRole('alertdialog', { name: /走丢了/ }));
   await Promise.all([one.waitFor(), two.waitFor()]);
   await one.getByRole('button', { name: '我去' }).click();
   await one.getByText('谁去？').waitFor();
@@ -168,12 +168,12 @@ test('all phones of one person stop together; a shared phone asks who goes', { t
   await first.getByRole('button', { name: /^徐芳/ }).waitFor();
 
   // An admin revokes one phone: it is signed out and shows no incident, and the other keeps working.
-  await first.getByText(/走失人员/).first().waitFor();
+  await first.getByText(/走丢了/).first().waitFor();
   await admin.getByRole('button', { name: /^徐芳/ }).click();
   await admin.getByRole('button', { name: /^停用 Android/ }).first().click();
   await admin.getByRole('dialog').getByRole('button', { name: '确定' }).click();
   await first.getByText('本机的登记已失效。').waitFor();
-  assert.doesNotMatch(await first.locator('.patrol').textContent(), /走失人员/);
+  assert.doesNotMatch(await first.locator('.patrol').textContent(), /走丢了/);
   await shot(first, 'ended');
   await second.getByText('已连接').waitFor();
   await Promise.all([first, second].map((p) => p.context().close()));

@@ -79,7 +79,7 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   await shot(kiosk, 'kiosk-photo');
   await kiosk.getByRole('button', { name: '回首页' }).click();
 
-  await select(li, /消防隐患/);
+  await select(li, /容易着火的地方/);
   await openMessages(li);
   await thumbnail(messagesOf(li));
   const step = async (name, fill) => {
@@ -103,7 +103,7 @@ test('a hazard is reported and resolved, with a photo each time', { timeout: 300
   const form = li.getByRole('dialog');
   await form.getByLabel(/^\s*结果/).selectOption({ label: '已整改' });
   await form.getByRole('button', { name: '确定' }).click();
-  await detail(li).locator('.state').getByText('已办结', { exact: true }).waitFor();
+  await detail(li).locator('.state').getByText('已结束', { exact: true }).waitFor();
   await shot(li, 'dispatch-recheck');
   assert.deepEqual(strangers, [], 'no other host was asked');
 });
@@ -130,7 +130,7 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
   await shot(officer, 'patrol-clue', { fullPage: true });
   await form.getByRole('button', { name: '发送线索' }).click();
 
-  await queued(li, /走失人员/).click();
+  await queued(li, /走丢了/).click();
   await tab(li, '分片');
   await detail(li).getByText(/按电动三轮算/).waitFor();
   await detail(li).getByText(/下一处：/).waitFor();
@@ -147,7 +147,7 @@ test('a clue with a photo moves the ring on the map', { timeout: 300_000 }, asyn
 
 // The witness has no account: one calls the police post, another uses the kiosk of the next village.
 test('clues arrive by telephone and from a kiosk', { timeout: 300_000 }, async () => {
-  await queued(li, /走失人员/).click();
+  await queued(li, /走丢了/).click();
   await openMessages(li);
   await press(li, '记线索');
   const form = li.getByRole('dialog');

@@ -45,7 +45,7 @@ async function witness(page, seat, as) {
   await act('officer-wang', { kind: 'accepted' });
   await act('officer-wang', { kind: 'en_route', place: { lon: 116.52, lat: 39.32 } });
   await page.reload(); // the receipt stays, with its question
-  await fits(page, seat, 'taken', ['派出所接警了', /在路上，约 \d+ 分钟到/, '请同时打']);
+  await fits(page, seat, 'taken', ['派出所接手了', /在路上，约 \d+ 分钟到/, '请同时打']);
 
   await answer(page, '往哪边走了', '南');
   await answer(page, '怎么走的', '电动三轮');
@@ -157,7 +157,7 @@ test('a report from a phone without an account, until its verdict; and a visit b
   await kiosk.getByRole('button', { name: /知道了/ }).click();
   await kiosk.getByRole('button', { name: /查进度/ }).click();
   await kiosk.keyboard.type(digits);
-  await kiosk.getByRole('heading', { name: '派出所接警了' }).waitFor();
+  await kiosk.getByRole('heading', { name: '派出所接手了' }).waitFor();
   await kiosk.getByText('查进度还要查询码').waitFor();
 
   await as('disp-li', `/v1/incidents/${fire.id}/events`, { kind: 'resolved', code: 'dealt_with', evidence: [{ kind: 'words', words: '已扑灭' }] });

@@ -36,10 +36,10 @@ test('the desk reopens a lamp and declines a service', { timeout: 300_000 }, asy
   await county.enter(desk, post, '/dispatch', 'disp-li');
   await onDuty(desk);
 
-  const [lamp, service] = [phone.getByRole('article', { name: '公共设施 · 路灯、电线' }), phone.getByRole('article', { name: '开证明、办医保补贴', exact: true })];
+  const [lamp, service] = [phone.getByRole('article', { name: '路灯、水电、路坏了 · 路灯、电线' }), phone.getByRole('article', { name: '开证明、办医保补贴', exact: true })];
   await lamp.getByText('已修复').waitFor();
   await lamp.getByText(/辛屯村/).waitFor();
-  await service.getByText('按时办结').waitFor();
+  await service.getByText('按时办完').waitFor();
   assert.doesNotMatch(await phone.getByRole('main').innerText(), /任秀英|周敏|救助补贴/);
   assert.doesNotMatch(await service.innerText(), /辛屯/);
   await shot(phone, 'review-list');
@@ -73,7 +73,7 @@ test('the desk reopens a lamp and declines a service', { timeout: 300_000 }, asy
   await request.getByRole('button', { name: '答复评议组' }).click();
   await desk.getByRole('button', { name: '提请重办 1' }).waitFor();
 
-  await desk.locator('[data-queue]').getByRole('button', { name: /公共设施/ }).click();
+  await desk.locator('[data-queue]').getByRole('button', { name: /路灯、水电、路坏了/ }).click();
   await request.getByText('昨晚去看，<b>灯</b>还是不亮').waitFor();
   await request.getByRole('button', { name: /重办/ }).first().click();
   await desk.getByRole('dialog').getByRole('textbox').fill('灯还不亮');

@@ -71,9 +71,9 @@ test('a county with the rules of the last release is offered what they lack, onc
   await button('去看看').click();
   await offer('路灯坏了').getByText('还没有人属于“供电所”').waitFor();
   await shot(page, 'rules-offers');
-  for (const name of ['说和了', '按回答升级', '开证明', '走访、巡查', '民意参政组', '民事服务组', '什么坏了', '法院请办']) await offer(name).getByRole('button', { name: '采用' }).click();
+  for (const name of ['说和了', '按回答升级', '已送医院', '开证明', '走访、巡查', '民意参政组', '民事服务组', '什么坏了', '法院请办']) await offer(name).getByRole('button', { name: '采用' }).click();
   await offer('民风评议组').getByRole('button', { name: '不需要' }).click();
-  await offer('民意参政组').getByRole('button', { name: '撤回' }).click();
+  await offer('民意参政组').getByRole('button', { name: '按错了' }).click();
   await page.reload();
   await offer('说和了').getByText('已放进修改').waitFor();
   assert.match(await inForce(), /needs: \[agreement\]/, 'nothing changes before it is saved');
@@ -267,7 +267,7 @@ test('a copy gets questions, steps and outcomes of its own', long, async () => {
   await shot(page, 'rules-steps');
   await box('办结结果1').fill('已救上岸');
   await button('删除办结结果2').click();
-  await box('办结结果4').waitFor({ state: 'detached' });
+  await box('办结结果5').waitFor({ state: 'detached' });
   assert.deepEqual(await violations(page), []);
   await page.setViewportSize(phone);
   await box('问题2的选项1').scrollIntoViewIfNeeded();
@@ -281,7 +281,7 @@ test('a copy gets questions, steps and outcomes of its own', long, async () => {
   await save('溺水：删除办结结果“移交公安办理”');
   const { asks, steps, codes } = (await office.get('/v1/rules')).categories.find((c) => c.name.zh === '溺水');
   const names = (list) => list.map((item) => item.name.zh).join(' ');
-  assert.deepEqual([asks, asks[2].choices, steps, codes].map(names), ['具体在哪里 现在是什么情况 人还在水里吗 几个人', '还在水里 已经上岸', '救人上岸 通知家属', '已救上岸 移交消防、急救 核查属误报']);
+  assert.deepEqual([asks, asks[2].choices, steps, codes].map(names), ['具体在哪里 现在是什么情况 人还在水里吗 几个人', '还在水里 已经上岸', '救人上岸 通知家属', '已救上岸 移交消防、急救 已送医院 核查属误报']);
 });
 
 test('a fire that would wake only desks and kiosks has to be accepted', long, async () => {

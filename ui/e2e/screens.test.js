@@ -160,19 +160,19 @@ test('notes reach dispatchers and never the public side; the end reaches all who
 
   await raise(kiosk.page, 'abduction', { note: secret });
   await Promise.all(listeners.map((p, k) => sounds(p, quiet[k])));
-  await neighbour.page.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
-  await volunteer.page.getByRole('alertdialog', { name: /疑似拐骗/ }).waitFor();
+  await neighbour.page.getByRole('alertdialog', { name: /被人带走了/ }).waitFor();
+  await volunteer.page.getByRole('alertdialog', { name: /被人带走了/ }).waitFor();
   await shot(neighbour.page, 'kiosk-clue-card');
 
-  await queue(dispatch).getByRole('button', { name: /疑似拐骗/ }).click();
+  await queue(dispatch).getByRole('button', { name: /被人带走了/ }).click();
   await detail(dispatch).getByText(secret).first().waitFor();
   await press(dispatch.page, '解除报警');
   const decision = dispatch.page.getByRole('dialog');
   await decision.getByRole('textbox').fill('人已找到');
   await decision.getByRole('button', { name: '确定' }).click();
-  await volunteer.page.getByRole('dialog', { name: '报警已解除' }).waitFor();
+  await volunteer.page.getByRole('dialog', { name: '报警已结束' }).waitFor();
   await neighbour.page.getByRole('alertdialog').waitFor({ state: 'detached' });
-  await kiosk.page.getByText('报警已解除').waitFor();
+  await kiosk.page.getByText('报警已结束').waitFor();
   await shot(volunteer.page, 'patrol-stood-down');
 
   // No frame to a public device may contain it, not even unshown.
@@ -273,7 +273,7 @@ test('a dispatcher transfers an incident to another cell, which handles it to th
   const end = there.page.getByRole('dialog');
   await end.getByRole('textbox').fill('隐患已除');
   await end.getByRole('button', { name: '确定' }).click();
-  await detail(there).getByText('已办结').first().waitFor();
+  await detail(there).getByText('已结束').first().waitFor();
   await leave(kiosk, here, there);
 });
 

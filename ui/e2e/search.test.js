@@ -95,33 +95,33 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   const sun = await phone('caojiawu-post', 'officer-sun', { longitude: 116.6, latitude: 39.29 });
 
   const first = await report('missing');
-  for (const page of [lin, xu]) await alarm(page, /走失人员/).waitFor();
-  assert.equal(await alarm(sun, /走失人员/).count(), 0, 'he is outside the ring');
-  await alarm(lin, /走失人员/).getByText('还没有说长什么样').waitFor();
+  for (const page of [lin, xu]) await alarm(page, /走丢了/).waitFor();
+  assert.equal(await alarm(sun, /走丢了/).count(), 0, 'he is outside the ring');
+  await alarm(lin, /走丢了/).getByText('还没有说长什么样').waitFor();
 
   // The description arrives later, without another tone.
   const before = await Promise.all([lin, xu].map(tones));
   await tell(first, { kind: 'described', answers: { person: whom } });
-  for (const page of [lin, xu]) await alarm(page, /走失人员/).getByText(whom).waitFor();
+  for (const page of [lin, xu]) await alarm(page, /走丢了/).getByText(whom).waitFor();
   assert.deepEqual(await Promise.all([lin, xu].map(tones)), before);
   await shot(lin, 'alarm');
 
   // One large button for the next step; the description stays visible; a clue takes two taps.
-  await press(alarm(lin, /走失人员/), '我去');
+  await press(alarm(lin, /走丢了/), '我去');
   await press(lin, '出发');
   await press(lin, '到了');
   await lin.getByText(whom).waitFor();
   // At another station too, the device does not sound again for the same wave.
   const elsewhere = await lin.context().newPage();
   await elsewhere.goto(county.at('caojiawu-works', '/patrol?person=vol-lin'));
-  await elsewhere.getByText('走失人员').first().waitFor();
+  await elsewhere.getByText('走丢了').first().waitFor();
   assert.equal(await elsewhere.getByRole('alertdialog').count(), 0, 'an answered alarm does not come back');
   await elsewhere.close();
   await more(lin, '这里没有');
   await press(lin.getByRole('dialog'), '发送');
   await lin.getByText('民警和调度台会看到').waitFor();
-  await alarm(xu, /走失人员/).getByText('志愿者').waitFor();
-  await alarm(xu, /走失人员/).getByText('还需 2 人').waitFor();
+  await alarm(xu, /走丢了/).getByText('志愿者').waitFor();
+  await alarm(xu, /走丢了/).getByText('还需 2 人').waitFor();
   await shot(lin, 'searching');
   const seen = await call('hancun-post', 'disp-li', `/v1/incidents/${first}`);
   assert.deepEqual(seen.timeline.filter((l) => l.kind === 'clue').map((l) => l.body.seen), [false]);
@@ -140,13 +140,13 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   await lin.getByRole('button', { name: '办完了' }).waitFor();
   await lin.getByText('小学门口', { exact: false }).first().waitFor();
   await xu.getByRole('button', { name: /还有 1 件急事/ }).waitFor({ state: 'detached' });
-  await alarm(xu, /走失人员/).waitFor();
+  await alarm(xu, /走丢了/).waitFor();
   assert.equal(await xu.getByRole('dialog').count(), 0);
   assert.deepEqual(await Promise.all([lin, xu].map(tones)), then);
 
   // An officer outside the ring is sent by name.
   await decide(second, { kind: 'assigned', person: 'officer-sun' });
-  await press(alarm(sun, /走失人员/), '我去');
+  await press(alarm(sun, /走丢了/), '我去');
   await sun.getByRole('button', { name: '出发', exact: true }).waitFor();
 
   // The end reaches all three with its reason, and removes the buttons and the description.
@@ -177,9 +177,9 @@ test('five alarms at once: the most severe and nearest first, the rest counted, 
   await gao.getByRole('alert').filter({ hasText: '有急事' }).waitFor({ state: 'attached' });
   await shot(gao, 'five-360x640');
   await gao.getByRole('button', { name: '还有 4 件急事' }).click();
-  await gao.getByRole('dialog', { name: '别的急事' }).getByRole('button', { name: /走失人员/ }).click();
-  await press(alarm(gao, /走失人员/), '去不了');
-  await press(alarm(gao, /走失人员/), '离得太远');
+  await gao.getByRole('dialog', { name: '别的急事' }).getByRole('button', { name: /走丢了/ }).click();
+  await press(alarm(gao, /走丢了/), '去不了');
+  await press(alarm(gao, /走丢了/), '离得太远');
   await alarm(gao, /有人病了伤了/).waitFor(); // the same grade as the fire, and nearer
   for (const i of all) await decide(i, { kind: 'cancelled', reason: '测试' });
   await gao.getByRole('alertdialog').waitFor({ state: 'detached' });
@@ -189,7 +189,7 @@ test('five alarms at once: the most severe and nearest first, the rest counted, 
 test('a call for support shows who is coming, and input survives Escape and a reload', { timeout: 300_000 }, async () => {
   const wang = await phone('hancun-post', 'officer-wang', atXinzhuang);
   const incident = await report('missing');
-  await press(alarm(wang, /走失人员/), '我去');
+  await press(alarm(wang, /走丢了/), '我去');
   await wang.getByRole('button', { name: /需要支援/ }).focus();
   await wang.keyboard.down('Enter');
   const helpers = wang.getByRole('status', { name: '来支援您的人' });
@@ -217,7 +217,7 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.getByRole('button', { name: '发送线索' }).click();
   await wang.getByText('民警和调度台会看到').waitFor();
   await decide(incident, { kind: 'stood_down', reason: '不用找了' });
-  await wang.getByRole('dialog', { name: '报警已解除' }).waitFor();
+  await wang.getByRole('dialog', { name: '报警已结束' }).waitFor();
   await leave(wang);
   assert.deepEqual(strangers, []);
 });
@@ -236,9 +236,9 @@ test('a witness raises the alarm where she stands, in two touches, and the neigh
   const [witness, leader] = [await withoutPosition('vol-lin'), await withoutPosition('leader-zhang')];
   await beginReport(witness, '报急事', '被人带走了');
   await witness.getByRole('button', { name: '确认上报' }).click();
-  await witness.getByText('已上报“疑似拐骗”').waitFor();
+  await witness.getByText('已上报“被人带走了”').waitFor();
 
-  await press(alarm(leader, /疑似拐骗/), '我去');
-  await leader.getByRole('heading', { name: /疑似拐骗/ }).waitFor();
+  await press(alarm(leader, /被人带走了/), '我去');
+  await leader.getByRole('heading', { name: /被人带走了/ }).waitFor();
   assert.deepEqual([strangers, failures], [[], []]);
 });

@@ -100,11 +100,11 @@ test('a resident reports a leak, and the grid worker settles it alone', { timeou
     await press(ren, '确认上报');
   });
   await touches(worker, 'Take and settle a quarrel', async () => {
-    await untaken(worker, /矛盾纠纷/).click();
+    await untaken(worker, /吵架、闹纠纷/).click();
     await press(worker, '我来办');
     await button(worker, /^说和了/).waitFor();
     await look(worker, 'quarrel');
-    assert.equal(await worker.getByText(/未核实|办结前还/).count(), 0);
+    assert.equal(await worker.getByText(/未核实|结束前还/).count(), 0);
     await button(worker, /^说和了/).click();
     await worker.getByText('已经办好了').waitFor();
   });

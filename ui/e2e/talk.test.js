@@ -72,7 +72,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await listedOnce(ren, '楼上又漏水了', () => write(ren, '楼上又漏水了'));
   assert.equal(await button(ren, /补充/).count(), 0, 'the conversation is the one way to write');
 
-  await button(zhou, /矛盾纠纷/).click();
+  await button(zhou, /吵架、闹纠纷/).click();
   await button(zhou, '我来办').click();
   await headline(ren, '周敏接了');
   await card(zhou).getByText('楼上又漏水了').waitFor();
@@ -99,7 +99,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await headline(ren, `周敏接了，${time}上门`);
   await look(ren, 'asks-address');
   await button(zhou, '返回').click();
-  if (time.startsWith('今')) await zhou.getByRole('region', { name: '今天要办' }).getByRole('button', { name: /矛盾纠纷/ }).waitFor();
+  if (time.startsWith('今')) await zhou.getByRole('region', { name: '今天要办' }).getByRole('button', { name: /吵架、闹纠纷/ }).waitFor();
   await touches(ren, 'Give the address', async () => {
     await ren.getByLabel(/^到哪里找您/).fill('东街12号');
     await button(ren, '发送地址').click();

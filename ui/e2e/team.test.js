@@ -256,7 +256,7 @@ test('a searcher without a link keeps his sector, reports it, and catches up', a
   const { description } = await call('disp-li', `/v1/incidents/${incident}`);
   await gao.getByText(description.answers.person).waitFor();
   await gao.getByRole('main').getByText('集合点').waitFor();
-  assert.equal(await button(gao, '走失人员').count(), 0, 'a new alarm is next to the sighting');
+  assert.equal(await button(gao, '走丢了').count(), 0, 'a new alarm is next to the sighting');
   await press(gao, '找完了，没有');
   await gao.getByText('已保存在本机').waitFor();
   await gao.clock.fastForward(30_000);
@@ -296,7 +296,7 @@ test('the leader and the desk redraw the sectors', async () => {
   li = await device(browser, { viewport: { width: 1440, height: 900 } }, strangers);
   li.on('pageerror', (e) => failures.push(`desk: ${e.stack}`));
   await county.enter(li, 'hancun-post', '/dispatch', 'disp-li');
-  await select(li, /走失人员/);
+  await select(li, /走丢了/);
   await (await deskTab(li, '人')).getByRole('button', { name: /林晓 在找 \d+ 号片/ }).waitFor();
   const list = await deskTab(li, '分片');
   await list.getByRole('button', { name: /林晓(在找|，找了)/ }).waitFor();
@@ -333,7 +333,7 @@ test('the leader hears of a sighting, has its sector searched again, and speaks 
   await inSight(lin, /最后看到 \d\d:\d\d/);
   assert.ok(!lin.heard.includes('腿摔了'));
   await li.setViewportSize({ width: 1280, height: 720 });
-  await li.getByRole('button', { name: /走失人员/ }).waitFor();
+  await li.getByRole('button', { name: /走丢了/ }).waitFor();
   await inSight(li.getByRole('region', { name: '警情详情' }), '最后看到');
   await openMessages(li);
   await inSight(messagesOf(li), '腿摔了');

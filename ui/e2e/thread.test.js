@@ -46,7 +46,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   await lin.getByRole('dialog').getByText(/录音等待发送|已存|已发送/).first().waitFor();
 
   const zhou = await at('xinzhuang', '/patrol?person=grid-zhou', phone);
-  const row = zhou.getByRole('button', { name: /公共设施/ }).first();
+  const row = zhou.getByRole('button', { name: /路灯、水电、路坏了/ }).first();
   await row.waitFor();
   assert.equal(await row.getByText(/新消息/).count(), 0, 'the voice message came before it was sent');
   await lin.unroute('**/v1/media');
@@ -64,7 +64,7 @@ test('a report, the village and the desk talk about one lamp', { timeout: 300_00
   await shot(zhou, 'thread');
 
   const li = await at('hancun-post', '/dispatch?person=disp-li', { viewport: { width: 1440, height: 900 } });
-  await select(li, /公共设施/);
+  await select(li, /路灯、水电、路坏了/);
   await openMessages(li);
   await thread(li).getByText('周敏').waitFor();
   await hear(thread(li).getByRole('listitem').filter({ hasText: '桥头那盏' }));

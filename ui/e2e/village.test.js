@@ -49,11 +49,11 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
 
   const untaken = (phone, name) => phone.getByRole('region', { name: /^还没人接/ }).getByRole('button', { name });
   const others = (phone, name) => phone.getByRole('region', { name: /^村里别的事/ }).getByRole('button', { name });
-  await untaken(worker, /矛盾纠纷/).waitFor();
+  await untaken(worker, /吵架、闹纠纷/).waitFor();
   assert.equal(await worker.getByRole('alertdialog').count(), 0, 'it rang');
   await shot(worker, 'list');
   await kiosk.context().close();
-  await matter(worker, /矛盾纠纷/).click();
+  await matter(worker, /吵架、闹纠纷/).click();
   await worker.getByText('先请信息员、网格员').waitFor();
   await worker.getByText('楼上漏水，两家吵起来了').waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
@@ -85,21 +85,21 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'report');
   await worker.getByRole('button', { name: '确认上报' }).click();
-  await worker.getByText('已上报“公共设施”').waitFor();
+  await worker.getByText('已上报“路灯、水电、路坏了”').waitFor();
   await worker.getByRole('button', { name: '关闭' }).last().click();
-  await untaken(worker, /公共设施/).waitFor();
-  await others(leader, /公共设施.*先请信息员、网格员/).waitFor(); // he may take it, too
+  await untaken(worker, /路灯、水电、路坏了/).waitFor();
+  await others(leader, /路灯、水电、路坏了.*先请信息员、网格员/).waitFor(); // he may take it, too
 
   // Nobody takes it: without a further event it is the grid leader's turn.
   const passed = /信息员、网格员暂未接，已转网格长/;
-  await untaken(leader, /公共设施/).click();
+  await untaken(leader, /路灯、水电、路坏了/).click();
   await leader.getByText(passed).waitFor();
   await shot(leader, 'passed');
   const desk = await page({ width: 1440, height: 900 });
   await county.enter(desk, 'hancun-post', '/dispatch', 'disp-li');
   await desk.getByRole('button', { name: '开始值守' }).click();
   await desk.getByRole('button', { name: '听到了', exact: true }).click();
-  await select(desk, /公共设施/);
+  await select(desk, /路灯、水电、路坏了/);
   await desk.getByRole('note').getByText(passed).waitFor(); // it need not send anybody yet
   await (await timeline(desk)).getByText(passed).waitFor();
   await shot(desk, 'desk');
@@ -130,12 +130,12 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await trusted.getByRole('button', { name: '宋大姐' }).click();
   await shot(later, 'mediator');
   await later.getByRole('button', { name: '确认上报' }).click();
-  await untaken(mediator, /矛盾纠纷/).waitFor();
-  await others(worker, /矛盾纠纷.*先请当事人选的调解员/).waitFor();
+  await untaken(mediator, /吵架、闹纠纷/).waitFor();
+  await others(worker, /吵架、闹纠纷.*先请当事人选的调解员/).waitFor();
 
   // The day's visit is among the work of whoever's turn it is, with what else is open in the village.
-  await matter(worker, /入村走访/).click({ timeout: 150_000 });
-  await worker.getByRole('region', { name: '本村还没办完的事' }).getByRole('button', { name: /矛盾纠纷/ }).waitFor();
+  await matter(worker, /请人上门看看/).click({ timeout: 150_000 });
+  await worker.getByRole('region', { name: '本村还没办完的事' }).getByRole('button', { name: /吵架、闹纠纷/ }).waitFor();
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'visit');
   await worker.getByRole('button', { name: '我去' }).click();

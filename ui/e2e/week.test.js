@@ -48,7 +48,7 @@ test('Monday: she settles a quarrel on her round, and hands up one that came to 
     await button(wu, /^撤回/).waitFor();
     await look(wu, 'own-quarrel-held');
     await release();
-    await wu.getByText('记下了，已办结').waitFor();
+    await wu.getByText('记下了，已结束').waitFor();
   });
   await press(wu, '关闭');
 

@@ -190,7 +190,7 @@ inSmallCounty((seats) => {
     const { incident } = await api.post('/v1/alerts', { id: first.id, category: 'domestic_violence', note: '又动手了', place: { grid: 'xinzhuang', words: '东街3号' } });
     const alarm = phone.getByRole('alertdialog', { name: '辖区外的保密警情' });
     await alarm.getByText('点“我去”后显示类别和地址').waitFor();
-    assert.doesNotMatch(await alarm.textContent(), /东街3号|家庭暴力/);
+    assert.doesNotMatch(await alarm.textContent(), /东街3号|家里人打人/);
     await shot(phone, 'words-veiled');
     await alarm.getByRole('button', { name: '我去' }).click();
     await phone.getByText('东街3号').first().waitFor();

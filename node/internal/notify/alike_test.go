@@ -78,7 +78,7 @@ func TestTheEndOfOneFireNamesAnotherThatCallsHim(t *testing.T) {
 		first, second := p.report("grid-zhou", "fire", orange), p.report("leader-zhang", "fire", orange)
 		p.gets("vol-gao", 25*time.Second, fire, fire)
 		p.desk(first, &alerts.StoodDown{})
-		p.gets("vol-gao", 10*time.Second, fire+"：这一起已解除（#"+alerts.Number(first)[4:]+"）。另一起（#"+alerts.Number(second)[4:]+"）还没有解除。")
+		p.gets("vol-gao", 10*time.Second, fire+"：这一起已结束（#"+alerts.Number(first)[4:]+"）。另一起（#"+alerts.Number(second)[4:]+"）还没有结束。")
 		p.desk(second, &alerts.StoodDown{})
 		p.gets("vol-gao", 10*time.Second, fireOver)
 	})
@@ -97,7 +97,7 @@ func TestTheEndOfAFalseFireNamesTheRealOneThatHeLeftForIt(t *testing.T) {
 		}
 		p.answered(confirmed, officer, alerts.KindReleased)
 		p.cancel(prank)
-		p.gets(officer, 20*time.Second, fire+"：这一起已解除（#"+alerts.Number(prank)[4:]+"）。另一起（#"+alerts.Number(confirmed)[4:]+"）还没有解除。")
+		p.gets(officer, 20*time.Second, fire+"：这一起已结束（#"+alerts.Number(prank)[4:]+"）。另一起（#"+alerts.Number(confirmed)[4:]+"）还没有结束。")
 	})
 }
 
@@ -120,7 +120,7 @@ func TestNobodyIsToldThatAllIsOverWhileAnAlikeAlarmIsOpen(t *testing.T) {
 				confirm()
 			}
 			p.cancel(all[0])
-			if got := p.gets(going, 20*time.Second, fire+"：这一起已解除"); len(got) == 1 && !strings.Contains(got[0], "还没有解除") {
+			if got := p.gets(going, 20*time.Second, fire+"：这一起已结束"); len(got) == 1 && !strings.Contains(got[0], "还没有结束") {
 				t.Errorf("who is on his way reads %q", got)
 			}
 			if p.gets(silent, 0); !confirmedFirst {

@@ -57,7 +57,7 @@ func TestATextThenACallAndTheEndBothWays(t *testing.T) {
 		p.gets("vol-gao", 8*time.Second, fireOver)
 		gao.PickUp()
 		p.gets("vol-gao", time.Minute)
-		if heard := gao.Heard(); gao.Calls() != 2 || !strings.Contains(heard[0], "火情，辛屯村。能去请按1") || !strings.Contains(heard[len(heard)-1], "已解除") {
+		if heard := gao.Heard(); gao.Calls() != 2 || !strings.Contains(heard[0], "火情，辛屯村。能去请按1") || !strings.Contains(heard[len(heard)-1], "已结束") {
 			t.Errorf("%d calls said %q", gao.Calls(), heard)
 		}
 		if p.gets("vol-lin", 0); p.phone("vol-lin").Calls() > 0 {
@@ -102,7 +102,7 @@ func TestWithTwoAlarmsABareDigitIsAskedBack(t *testing.T) {
 		p.answered(first, "vol-gao", alerts.KindDeclined)
 		p.answered(second, "vol-gao", alerts.KindAccepted)
 		p.desk(first, &alerts.StoodDown{})
-		p.gets("vol-gao", 10*time.Second, fire+"：这一起已解除（#"+alerts.Number(first)[4:]+"）。您答应前往的另一起（#"+alerts.Number(second)[4:])
+		p.gets("vol-gao", 10*time.Second, fire+"：这一起已结束（#"+alerts.Number(first)[4:]+"）。您答应前往的另一起（#"+alerts.Number(second)[4:])
 		gao.Send(ownNumber, "去不了")
 		p.gets("vol-gao", 10*time.Second)
 		p.answered(second, "vol-gao", alerts.KindDeclined)
@@ -253,10 +253,10 @@ func TestCorrectionsReachTheTelephoneAndTellNoMoreThanIsAllowed(t *testing.T) {
 		p.gets("vol-gao", time.Minute, "【蜂巢报警】事由或地点已更正：附近发生火情（张永村）。https://")
 		p.read["vol-lin"] = len(p.phone("vol-lin").Inbox())
 		correct(&alerts.Corrected{Category: "domestic_violence"})
-		p.gets("vol-gao", time.Minute, "【蜂巢报警】附近发生火情（张永村）：报警已解除")
+		p.gets("vol-gao", time.Minute, "【蜂巢报警】附近发生火情（张永村）：报警已结束")
 		p.gets("vol-lin", 0, "【蜂巢报警】警情。回1我去")
 		p.desk(in, &alerts.StoodDown{})
-		p.gets("vol-lin", time.Minute, "【蜂巢报警】警情：报警已解除，请返回。")
+		p.gets("vol-lin", time.Minute, "【蜂巢报警】警情：报警已结束，请返回。")
 	})
 }
 

@@ -27,7 +27,7 @@ const (
 	ownNumber = "13900000000"
 	fire      = "【蜂巢报警】附近发生火情（辛屯村）"
 	fireText  = fire + "。拨打119，协助疏散，打开消防通道。不要进入火场。回1我去，回2去不了。https://post.example/patrol#"
-	fireOver  = fire + "：报警已解除，请返回。"
+	fireOver  = fire + "：报警已结束，请返回。"
 )
 
 // post is a police post with a modem, on a simulated mobile network.

@@ -16,7 +16,7 @@ import (
 
 var (
 	alarm = Message{ID: "alarm", Time: time.Unix(1000, 0), Title: "火灾", Text: "辛庄村\n东头", Priority: 5}
-	end   = Message{ID: "end", Time: time.Unix(2000, 0), Text: "已解除", Priority: 2}
+	end   = Message{ID: "end", Time: time.Unix(2000, 0), Text: "已结束", Priority: 2}
 )
 
 func TestAPhoneHearsWhatIsCurrentAndThenEachNewMessageOnce(t *testing.T) {

@@ -8,7 +8,7 @@ import { chosen } from './words.svelte';
 describe('reasons of refusals', () => {
   it.each([
     ['forbidden', ['roles: dispatcher, township_centre', 'stations: police_post, county_centre'], ['调度员', '派出所', '县指挥中心']],
-    ['not_open', ['from: resolved'], ['已办结']],
+    ['not_open', ['from: resolved'], ['已结束']],
     ['lacking', ['calls: 1 of 3 made before giving up'], ['1', '3']],
     ['lacking', ['into: 1e45fc56-3bf9-56bd-9c72-5255b1a3b7db is over: open it again first'], ['已结束']],
     ['lacking', ['archived: 1e45fc56-3bf9-56bd-9c72-5255b1a3b7db'], ['归档']],

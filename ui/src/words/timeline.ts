@@ -166,7 +166,8 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
   if (line.kind === 'messaged') parts.unshift(...letterFacts(body, Date.parse(line.at)));
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
-  if (line.kind === 'cancel_requested' && ['found', 'mistake'].includes(text(body['reason']))) return '';
+  if (line.kind === 'cancel_requested' && body['reason'] === 'found') return '';
+  if (line.kind === 'cancel_requested' && body['reason'] === 'mistake') return say('kiosk.false');
   if (line.kind === 'travel_chosen') return sayName('phone.travel', text(body['travel']));
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));

@@ -71,11 +71,11 @@ func (p part) outcome(c alerts.Category, i *alerts.Incident) alerts.Text {
 	case end.Void:
 		return alerts.Text{Zh: "不予受理", En: "Not accepted"}
 	case end.Resolved.IsZero():
-		return alerts.Text{Zh: "已撤销", En: "Cancelled"}
+		return alerts.Text{Zh: "已结束：不用处理", En: "Cancelled"}
 	case p.passedOn():
-		return alerts.Text{Zh: "已上报，已办结", En: "Passed on, resolved"}
+		return alerts.Text{Zh: "已上报，已结束", En: "Passed on, resolved"}
 	case listed >= 0 && p.gave(end.Code):
 		return c.Codes[listed].Name
 	}
-	return alerts.Text{Zh: "已办结", En: "Resolved"}
+	return alerts.Text{Zh: "已结束", En: "Resolved"}
 }

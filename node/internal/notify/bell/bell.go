@@ -126,8 +126,8 @@ type Ending string
 
 // The endings. The empty one is none.
 const (
-	StoodDown Ending = "报警已解除，请返回。"
-	Cancelled Ending = "已取消，不用去了。"
+	StoodDown Ending = "报警已结束，请返回。"
+	Cancelled Ending = "已结束，不用去了。"
 	Enough    Ending = "人手已够，不用去了。"
 	SaidFine  Ending = "本人已报平安。还要不要去，请问派出所。"
 	Settled   Ending = "支援请求已结束，不用去支援了。"
@@ -173,11 +173,11 @@ func (b *Bell) OpenAlarms() []*alerts.Incident {
 func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID, alarms []*alerts.Incident) string {
 	for _, other := range alarms {
 		if e == StoodDown && other.Answers[who].Coming() && other.ID != i.MergeTarget(b.View.Shown).ID {
-			return "这一起已解除" + Numbered(i) + "。您答应前往的另一起" + Numbered(other) + "仍在进行。"
+			return "这一起已结束" + Numbered(i) + "。您答应前往的另一起" + Numbered(other) + "仍在进行。"
 		}
 	}
 	if other := b.stillOpen(i, who, alarms); other != nil && e == StoodDown {
-		return "这一起已解除" + Numbered(i) + "。另一起" + Numbered(other) + "还没有解除。"
+		return "这一起已结束" + Numbered(i) + "。另一起" + Numbered(other) + "还没有结束。"
 	}
 	return string(e) + Numbered(i)
 }

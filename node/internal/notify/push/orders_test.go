@@ -46,7 +46,7 @@ func TestAnOrderIsPushedWithoutItsWordsToThoseWhoAccepted(t *testing.T) {
 		p.answers(in, alerts.KindAccepted)
 		p.desk(in, &alerts.StoodDown{})
 		p.orders(in)
-		p.shows(fire + " 报警已解除")
+		p.shows(fire + " 报警已结束")
 	})
 }
 

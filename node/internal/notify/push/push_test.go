@@ -153,7 +153,7 @@ func TestAButtonAnswersOneWave(t *testing.T) {
 			t.Errorf("the receipt has priority %d", receipt.Priority)
 		}
 		p.desk(in, &alerts.StoodDown{})
-		if end := p.shows(fire + " 报警已解除")[0]; end.Priority != popsUp {
+		if end := p.shows(fire + " 报警已结束")[0]; end.Priority != popsUp {
 			t.Errorf("he is on his way, and the end has priority %d", end.Priority)
 		}
 		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, Continues: true})
@@ -162,7 +162,7 @@ func TestAButtonAnswersOneWave(t *testing.T) {
 		p.press(again.Actions[1], http.StatusNoContent)
 		p.shows(fire + " 已记下您去不了")
 		p.desk(in, &alerts.StoodDown{})
-		p.shows(fire + " 报警已解除")
+		p.shows(fire + " 报警已结束")
 	})
 }
 
@@ -241,7 +241,7 @@ func TestWhatIsForThePoliceSaysOnlyThat(t *testing.T) {
 
 func TestASummonsRingsAnewWhenItIsMoreUrgentOrHasComeNearer(t *testing.T) {
 	atThePost(t, func(p *post) {
-		const accident = "【蜂巢报警】附近发生交通事故"
+		const accident = "【蜂巢报警】附近出车祸了"
 		in := p.Raise(alerts.Raised{Category: "traffic"})
 		first := p.shows(accident)[0]
 		p.desk(in, &alerts.Graded{Grade: alerts.Grade1})
@@ -280,7 +280,7 @@ func TestACorrectionIsPushedAndTellsNoMoreThanIsAllowed(t *testing.T) {
 		}
 		p.shows("【蜂巢报警】现场还有危险，先别靠近。附近有人病了")
 		correct(&alerts.Corrected{Category: "domestic_violence"})
-		p.shows("【蜂巢报警】附近有人病了、伤了或遇到危险（张永村） 报警已解除")
+		p.shows("【蜂巢报警】附近有人病了、伤了或遇到危险（张永村） 报警已结束")
 	})
 }
 

@@ -43,7 +43,7 @@ func (t *testRing) next(who alerts.PersonID) (ntfy.Message, bool) {
 	case len(t.sent) == 1 && since >= quietTestAfter:
 		return ntfy.Message{
 			ID: messageID(who, "quiet test", t.id), Title: "【试响】第二条：短提示音", Priority: popsUp,
-			Text: "这不是警情。指令、更正和解除都这样响。没有声音或锁屏上看不到，请在手机设置里打开 ntfy 通知的声音、悬浮（横幅）和锁屏显示。",
+			Text: "这不是警情。指令、更正和报警结束的通知都这样响。没有声音或锁屏上看不到，请在手机设置里打开 ntfy 通知的声音、悬浮（横幅）和锁屏显示。",
 		}, true
 	}
 	return ntfy.Message{}, false

@@ -28,9 +28,9 @@ func (x *comparison) raises(id string) {
 	x.removals = true
 	x.addIfFelt(api.Loss{
 		Kind: "category", ID: id + ".raises",
-		What: alerts.Textf("“%s”里还没办结的这些警情，保存后马上按已有的回答升级，可能呼叫民警",
+		What: alerts.Textf("“%s”里还没结束的这些警情，保存后马上按已有的回答升级，可能呼叫民警",
 			"these open incidents of “%s” will be raised at once by the answers that they have, which may ring the police", now.Name),
-		Do: alerts.Textf("不想升级的，请先让调度员办结或定级", "have a dispatcher resolve or grade those that are not to be raised"),
+		Do: alerts.Textf("不想升级的，请先让调度员结束或定级", "have a dispatcher resolve or grade those that are not to be raised"),
 		Incidents: x.incidents(func(i *alerts.Incident) bool {
 			_, due := alerts.DueCorrection(x.rules, alerts.WithFacts(x.rules, i, noPlaces{}))
 			return due && i.Raised.Category == id

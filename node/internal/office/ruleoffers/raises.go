@@ -31,7 +31,7 @@ func missingRaises(r *alerts.Rules) map[string][]alerts.Raise {
 }
 
 func raisesDo(r *alerts.Rules) []alerts.Text {
-	out := []alerts.Text{say("现在下面这些回答只在调度台响，要等调度员确认。改后由站点马上照办，还没办结的事也算。回答不会降低级别，也不会推翻调度员的决定。",
+	out := []alerts.Text{say("现在下面这些回答只在调度台响，要等调度员确认。改后由站点马上照办，还没结束的事也算。回答不会降低级别，也不会推翻调度员的决定。",
 		"Today the answers below only sound at the desk, and wait for a dispatcher. Afterwards stations act on them at once, also in open incidents. No answer lowers a grade or overrules a dispatcher.")}
 	missing := missingRaises(r)
 	for _, id := range slices.Sorted(maps.Keys(missing)) {

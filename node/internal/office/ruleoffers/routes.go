@@ -75,7 +75,7 @@ func (o route) does(r *alerts.Rules) []alerts.Text {
 		q = c.Asks[k]
 	}
 	to, name := o.department(r)
-	out := []alerts.Text{alerts.Textf("上报“%s”时选了“%s”的，不再等村里或调度台，直接转给“%s”。部门答复办好后自动办结。",
+	out := []alerts.Text{alerts.Textf("上报“%s”时选了“%s”的，不再等村里或调度台，直接转给“%s”。部门答复办好后自动结束。",
 		"A report of “%s” with the answer “%s” goes straight to “%s”, without waiting for the village or a desk. The department's outcome closes it.",
 		c.Name, q.Choices[choiceIn(q, o.answer)].Name, name)}
 	if lacksBroken(r) {

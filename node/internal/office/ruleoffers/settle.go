@@ -42,7 +42,7 @@ func needsSignature(r *alerts.Rules) bool {
 }
 
 func settleDoes(r *alerts.Rules) []alerts.Text {
-	out := []alerts.Text{say("现在“调解成功”必须先签调解协议，网格员当场说和了也不能办结。改后不签协议也能记为调解成功；书面协议仍由调解员来办。",
+	out := []alerts.Text{say("现在“调解成功”必须先签调解协议，网格员当场说和了也不能结束。改后不签协议也能记为调解成功；书面协议仍由调解员来办。",
 		"Today “Agreement reached” requires a signed agreement, so a grid worker cannot close what she has settled on the spot. Afterwards it does not; written agreements stay the mediators' job.")}
 	if len(missingTiers(r, dispute)) > 0 {
 		out = append(out, say("矛盾纠纷今后先通知本村的网格员等人来办。动手、受伤、牵涉孩子或家暴的，以及反映人要求不经村里的，不告诉村里；上报时会问这些。",

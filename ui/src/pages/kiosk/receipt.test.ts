@@ -38,9 +38,9 @@ describe('the headline of a receipt', () => {
     expect(title(open(untaken), item({}))).toEqual(['已发出，派出所还没人接', '已等 40 秒，还在接着叫']);
     expect(title(open({ ...untaken, coming: 3, responders: [due(1), due(2), due(3)] }), item({}))[0]).toBe('已发出，派出所还没人接');
     expect(title(open({ ...untaken, grade: 3 }), item({}))).toEqual(['已发出', '正在通知附近的人']);
-    expect(title(open({ ...untaken, uptake: 'taken' }), item({}))).toEqual(['派出所接警了', '还没有民警出发']);
+    expect(title(open({ ...untaken, uptake: 'taken' }), item({}))).toEqual(['派出所接手了', '还没有民警出发']);
     const cut = (i: Shown): string => headlineOf(i, undefined, fire, false, now, { policeCut: true }).title;
-    expect([cut(open(untaken)), cut(open({ ...untaken, uptake: 'taken' }))]).toEqual(['连不上派出所', '派出所接警了']);
+    expect([cut(open(untaken)), cut(open({ ...untaken, uptake: 'taken' }))]).toEqual(['连不上派出所', '派出所接手了']);
   });
 
   it('names the first officer, who is not on the way before he has set off', () => {
@@ -82,7 +82,7 @@ it('names the nearest place in each direction, but not the village itself', () =
 
 it('tells the end of an alarm to the reporter of a merged report as well', () => {
   const merged = (status: string): Shown => open({ mine: { merged_into: 'other' }, goes_on: { status } } as Partial<Shown>);
-  expect(title(merged('resolved'), undefined)[0]).toBe('报警已解除');
+  expect(title(merged('resolved'), undefined)[0]).toBe('报警已结束');
   expect(title(merged('reported'), undefined)[0]).toContain('合并');
 });
 

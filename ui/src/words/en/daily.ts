@@ -47,7 +47,7 @@ export const daily = {
   'book.seen': 'only those who deal with it and dispatch see this',
   'book.send': 'Book it',
   'book.receipt': 'Taken down',
-  'book.dropped': 'It was called off or not taken up',
+  'book.dropped': 'It has ended and will not be dealt with',
   'book.found': 'What you booked',
   'book.number': 'Number',
   'book.pin': 'PIN',

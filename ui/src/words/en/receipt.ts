@@ -45,7 +45,7 @@ export const enReceipt: Record<keyof typeof zhReceipt, string> = {
   'receipt.village': 'The village has been told; nobody has taken it yet',
   'receipt.own': 'You wrote:',
   'receipt.noted': 'All noted',
-  'receipt.over': 'Closed',
+  'receipt.over': 'Ended',
   'receipt.more': 'More',
   'receipt.photo': 'Photo',
   'receipt.add': 'Add some words',

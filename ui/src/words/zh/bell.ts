@@ -95,7 +95,7 @@ export const zhBell = {
   'bell.heard.both': '两条都听到了。',
   'bell.silent.loud': '这样会错过报警。请在 ntfy 里：',
   'bell.silent.loud.then': '连通知都没有，就回上一步逐项再查。改好后再试响。',
-  'bell.silent.quiet': '这样会错过指令、更正、解除和不太紧急的报警。',
+  'bell.silent.quiet': '这样会错过指令、更正、报警结束的通知和不太紧急的报警。',
   'bell.silent.quiet.then': '手机静音或开着勿扰时，这类消息也不响。改好后再试响。',
   'bell.test.unheard': 'ntfy 没有连着站点，响不了。请打开 ntfy 看看，再试一次。',
   'bell.test.planned': '{time} 会响，一共两条。现在请锁屏放着，不要充电；到时没响，就再查一遍设置。',

@@ -26,6 +26,6 @@ export const zhChanges = {
   'losses.title': '这次更改会带来以下损失',
   'losses.comma': '、',
   'losses.people': '涉及 {n} 人：{names}',
-  'losses.incidents': '涉及 {n} 件未办结的事：{names}',
+  'losses.incidents': '涉及 {n} 件还没结束的事：{names}',
   'losses.avoid': '要避免：{how}',
 };

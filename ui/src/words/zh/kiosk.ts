@@ -101,7 +101,7 @@ export const zhKiosk = {
   'kiosk.coming.police': '正在通知民警',
   'kiosk.coming.office': '已转乡镇工作人员办理',
   'kiosk.taken': '已有人接手，正在办理',
-  'kiosk.ended': '报警已解除',
+  'kiosk.ended': '报警已结束',
   'kiosk.ended.thanks': '谢谢大家',
   'kiosk.hears': '附近正在处置',
   'kiosk.yours': '您的上报',

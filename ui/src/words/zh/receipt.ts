@@ -7,7 +7,7 @@ export const zhReceipt = {
   'receipt.waiting': '已发出，派出所还没人接',
   'receipt.waited': '已等 {age}，还在接着叫',
   'receipt.calling': '还在接着叫',
-  'receipt.taken': '派出所接警了',
+  'receipt.taken': '派出所接手了',
   'receipt.police.none': '还没有民警出发',
   'receipt.nobody': '还没有人答应去',
   'receipt.one': '1 位村民',

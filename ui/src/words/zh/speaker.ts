@@ -45,7 +45,7 @@ export const zhSpeaker = {
   'speaker.use.keys': '叫人去的电话，最后说这句。没有这句，电话线路不能用。',
   'speaker.name.end': '不用去了',
   'speaker.words.end': '这一起不用去了。别的警情照常前往，不清楚请问派出所。',
-  'speaker.use.end': '警报解除、取消或人已经够了时说。没有这句，电话线路不能用。',
+  'speaker.use.end': '报警结束或人已经够了时说。没有这句，电话线路不能用。',
   'speaker.name.drill': '演练',
   'speaker.words.drill': '这是演练，不是真的报警。',
   'speaker.use.drill': '演练和测试电话，先说这句。没有这句，演练不用电话线路叫人。',

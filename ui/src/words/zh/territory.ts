@@ -7,7 +7,7 @@ export const zhTerritory = {
   'whose.path': '属地',
   'whose.handles': '办理层级',
   'whose.people': '本网格人员',
-  'needs.title': '办结要求',
+  'needs.title': '结束前的要求',
   'needs.codes': '可用的结果',
   'needs.evidence': '材料',
   'needs.handles': '谁来办',

@@ -44,7 +44,7 @@ export const zhWarning = {
   'warned.means.to_move': '总人数，含已走的',
   'warned.means.moved': '到了安全地方的',
   'warned.means.need_help': '自己走不了的',
-  'warned.left': '还差 {n} 人',
+  'warned.left': '还缺 {n} 人',
   'warned.numbers.none': '还没报人数',
   'warned.numbers.typed': '填了，还没报',
   'warned.numbers.unsent': '先存在手机里，连上自动报',
