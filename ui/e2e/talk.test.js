@@ -175,6 +175,19 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await look(ren, 'verdict');
   await touches(ren, 'Give a verdict', () => button(ren, '满意').click());
   await until(async () => (await li.get(`/v1/incidents/${id}`)).timeline.some((l) => l.kind === 'rated' && l.body.words === '办得快'));
+
+  // A slip of the finger: the words return, and the verdict can be lowered but not raised.
+  await button(ren, '按错了').click();
+  await until(async () => (await ren.getByLabel(/^还想说一句/).inputValue()) === '办得快');
+  await button(ren, '基本满意').click();
+  await ren.getByText('已评价：基本满意').waitFor();
+  await ren.reload();
+  await ren.getByText('已评价：基本满意').waitFor();
+  await look(ren, 'verdict-given');
+  await button(ren, '按错了').click();
+  await button(ren, '不满意').waitFor();
+  assert.deepEqual(await ren.getByRole('button', { name: /满意$/ }).allInnerTexts(), ['基本满意', '不满意']);
+  await look(ren, 'verdict-again');
 });
 
 test('somebody of the errands group, who hears no alarm, runs an errand', { timeout: 300_000 }, async () => {
