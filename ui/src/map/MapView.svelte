@@ -361,7 +361,8 @@
     <MapTools {pixelsPerMetre} zoom={near ? undefined : (by) => map?.setZoom(map.getZoom() + by)} all={picking || (near && !strayed) ? undefined : all} outside={near ? 0 : outside} />
     {#if listed.length}{#key opened}<MarkList {county} incidents={listed} select={pick} close={() => (opened = [])} />{/key}{/if}
   {/if}
-  {#if base && info}<p class="note">{info.credit || info.title}</p>
+  <!-- A thumbnail has no room for the credit, and opens the map that has it. -->
+  {#if base && info && !(still && near)}<p class="note">{info.credit || info.title}</p>
   {:else if !still}<p class="note">{say(info ? 'map.fetching' : county.grids.outlines?.length ? 'map.borders' : 'map.schematic')}</p>{/if}
 </section>
 
@@ -427,6 +428,9 @@
   @media (max-width: 600px) {
     .note {
       pointer-events: auto;
+    }
+    .note:hover {
+      max-width: calc(100% - 16px);
     }
     .note:not(:hover) {
       overflow: hidden;

@@ -25,9 +25,10 @@
 <style>
   aside {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
-    gap: 8px;
+    gap: 0 8px;
     margin: 4px 18px;
     padding-left: 12px;
     border-radius: 12px;

@@ -66,6 +66,7 @@
   }
   div {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     gap: 6px;
     max-width: 380px;
@@ -76,7 +77,7 @@
     margin-right: 6px;
   }
   input {
-    flex: 1;
+    flex: 1 1 4em;
     min-width: 0;
   }
   select {

@@ -61,7 +61,6 @@
   .head,
   .buttons {
     display: flex;
-    flex-wrap: nowrap;
     align-items: center;
     gap: 12px;
   }
@@ -77,6 +76,7 @@
   }
   section {
     display: grid;
+    grid-template-columns: minmax(0, 1fr);
     gap: 8px;
     padding: 16px 18px;
   }
