@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HandoverIncident } from '../../lib/api/api';
+  import { descriptionLines } from '../../lib/county/description';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { clock, timeOf } from '../../lib/time/clock.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
@@ -31,6 +32,7 @@
       <span>{sayName('status', i.status)}</span>
       <time class="figures quiet">{timeOf(i.raised_at, clock.now)}</time>
       {#if i.note}<span class="told"><Written text={i.note} /></span>{/if}
+      {#each descriptionLines(category, i.description?.answers, Boolean(i.chase)) as words, k (k)}<span class="told">{words}</span>{/each}
       {#if m.acknowledged}
         <span class="ok">✓ {say('handover.acked', { person: desk.county.nameOf(m.acknowledged.by), time: timeOf(m.acknowledged.at, clock.now) })} <span class="told"><Written text={m.words} /></span></span>
       {/if}

@@ -13,7 +13,7 @@ export type Read = Record<string, string>;
 /** What a dispatcher must know of an incident. Clocks and positions are left out: they change all the time. */
 function gist({ incident: i, said }: HandoverIncident): string {
   const counts = [said, i.support, i.end_requests, i.conclusions].map((list) => list?.length ?? 0);
-  return JSON.stringify([i.category, i.grade, i.status, i.place, i.note, i.told, i.description?.answers, hasAlarm(i), i.coming > 0, i.found_said, counts]);
+  return JSON.stringify([i.category, i.grade, i.status, i.place, i.note, i.description?.answers, hasAlarm(i), i.coming > 0, i.found_said, counts]);
 }
 
 export const readOf = (all: HandoverIncident[]): Read => Object.fromEntries(all.map((m) => [m.incident.id, gist(m)]));
