@@ -472,7 +472,7 @@ categories:
     asks:
       - {id: about, name: {zh: 是什么隐患, en: What hazard}, choices: [{id: blocked, name: {zh: 通道堵塞, en: Blocked way}}, {id: wires, name: {zh: 电线电器, en: Wires or appliances}}, {id: gas, name: {zh: 燃气液化气, en: Gas}}, {id: charging, name: {zh: 电动车充电, en: Charging of e-bikes}}, {id: straw, name: {zh: 柴草堆放, en: Straw or firewood}}, {id: other, name: {zh: 其他, en: Other}}]}
     card:
-      what: 消防隐患
+      what: 容易着火的地方
       do: 查看并拍照，能当场整改的督促整改
       dont: 不要自行动用电气、燃气设备
     card_en:
@@ -498,7 +498,7 @@ categories:
     asks:
       - {id: about, name: {zh: 是什么隐患, en: What hazard}, choices: [{id: dark, name: {zh: 没有路灯, en: No street lamp}}, {id: lock, name: {zh: 门窗不牢, en: Weak doors or windows}}, {id: water, name: {zh: 沟井无盖, en: Open well or ditch}}, {id: empty, name: {zh: 空置房屋, en: Empty house}}, {id: other, name: {zh: 其他, en: Other}}]}
     card:
-      what: 治安隐患
+      what: 不安全的地方
       do: 查看并报告
       dont: 不要与人争执
     card_en:
@@ -515,7 +515,7 @@ categories:
     grade: 4
     wanted: 1
     card:
-      what: 矛盾纠纷
+      what: 吵架、闹纠纷
       do: 先分开、先听两边说
       dont: 不要评判对错，不要外传
     card_en:
@@ -607,7 +607,7 @@ categories:
     keep: 2
     wanted: 1
     card:
-      what: 民生服务
+      what: 开证明、办医保补贴
       do: 按约定上门或答复
       dont: 不要收取费用
     card_en:

@@ -108,14 +108,14 @@ inCounty(stations, (here) => {
     await form.getByLabel(/^类别/).selectOption({ label: '遇到骗子' });
     await sayWhere(form, '辛屯村');
     await form.getByRole('button', { name: '提交' }).click();
-    const row = dispatch.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /骗子|诈骗/ });
+    const row = dispatch.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /遇到骗子/ });
     await row.click();
     await send(dispatch, '马军');
 
     await patrol.waitForFunction(() => document.documentElement.dataset.tone === 'assigned');
-    await patrol.getByRole('alertdialog', { name: /骗子|诈骗/ }).getByRole('button', { name: '先看看' }).click();
+    await patrol.getByRole('alertdialog', { name: /遇到骗子/ }).getByRole('button', { name: '先看看' }).click();
     await patrol.getByRole('button', { name: '返回' }).click();
-    const mine = matter(patrol, /骗子|诈骗/);
+    const mine = matter(patrol, /遇到骗子/);
     await mine.getByText('派您去').waitFor();
     await shot(patrol, 'patrol-assigned');
     await mine.click();

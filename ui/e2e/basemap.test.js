@@ -116,7 +116,7 @@ test('an alarm opens its place in the map app chosen last, in the datum of that 
   await onWatch(kiosk);
   await raise(kiosk, 'missing');
 
-  await phone.getByRole('alertdialog', { name: /走失/ }).getByRole('button', { name: '看地图' }).first().click();
+  await phone.getByRole('alertdialog', { name: /走丢了/ }).getByRole('button', { name: '看地图' }).first().click();
   const sheet = await more(phone, '导航');
   const link = new URL(await sheet.getByRole('link', { name: '用高德导航' }).getAttribute('href'));
   // The station is at 116.5, 39.32 in WGS-84; GCJ-02 shifts it by half a kilometre.

@@ -188,7 +188,7 @@ inSmallCounty((seats) => {
 
     await button(card, '我要上报').click();
     await nearby.click();
-    await button(sheet, /拐骗/).click();
+    await button(sheet, /被人带走了/).click();
     await inBothSizes('ringing', [card.getByRole('heading'), button(card, '我见过'), button(card, '知道了'), button(card, '我要上报'), nearby]);
     await button(card, '我要上报').click();
     const doors = await front(kiosk).getByRole('button').all();

@@ -245,7 +245,7 @@ test('a witness says the way, and a mistaken sighting is struck out', { timeout:
   await kiosk.context().close();
   const { place } = await shown();
   await until(async () => (await shown()).waves.some((w) => w.around?.lat < place.lat - 0.02));
-  await select(li, /拐/);
+  await select(li, /被人带走了/);
   await tab(li, '分片');
   await detail(li).getByText(/前方可能已到：张永村/).waitFor();
   await shot(li, 'desk-way');
@@ -253,7 +253,7 @@ test('a witness says the way, and a mistaken sighting is struck out', { timeout:
   await tell('vol-lin', { kind: 'accepted' });
   await tell('vol-lin', { kind: 'clue', seen: true, place: { lon: 116.51, lat: 39.33 } });
   const lin = await at('xinzhuang', '/patrol?person=vol-lin', handset);
-  await lin.getByRole('button', { name: /拐.*答应去/ }).click();
+  await lin.getByRole('button', { name: /被人带走了.*答应去/ }).click();
   await lin.getByText(/最后看到/).waitFor();
   await press(lin, '看到了');
   await press(lin, '认错了，划掉');

@@ -33,7 +33,7 @@ inSmallCounty((seats) => {
     const dispatcher = await seats.county.as('disp-zhao');
     const { incident } = await dispatcher.post('/v1/alerts', { id: randomUUID(), category: 'missing', place: xinzhuang, source: 'phone' });
     await press(phone.getByRole('alertdialog'), '我去');
-    await select(desk, /走失/);
+    await select(desk, /走丢了/);
     const details = await particulars(desk);
 
     await more(phone, '走过的地方');
@@ -56,7 +56,7 @@ inSmallCounty((seats) => {
     await onDuty(phone);
     await details.getByText('有人走过，约 9 亩').scrollIntoViewIfNeeded();
     await shot(desk, 'covered-desk');
-    await phone.getByRole('button', { name: /走失.*答应去/ }).click();
+    await phone.getByRole('button', { name: /走丢了.*答应去/ }).click();
     await (await more(phone, '走过的地方')).getByRole('button', { name: '停止标出' }).waitFor();
     await closeSheet(phone);
     await shot(phone, 'covered-own');

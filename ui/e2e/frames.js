@@ -103,7 +103,7 @@ try {
   browser = await open();
   const page = await device(browser, { viewport: { width: 1440, height: 900 } }, []);
   await county.enter(page, post, '/dispatch', 'disp-li');
-  await select(page, /拐骗/);
+  await select(page, /被人带走了/);
   await measure(page, 'no searchers');
   await page.goto('about:blank');
 
@@ -122,7 +122,7 @@ try {
   for (const [k, token] of tokens.entries()) stops.push(await walk(k, token));
 
   await county.enter(page, post, '/dispatch', 'disp-li');
-  await select(page, /拐骗/);
+  await select(page, /被人带走了/);
   await wait(sendEvery);
   const { coming } = await call(`/v1/incidents/${incident}`, desk);
   await shot(page, 'searchers');

@@ -113,7 +113,7 @@ inSmallCounty((seats) => {
     const alarm = (name) => phone.getByRole('alertdialog', { name }).getByRole('button', { name: '看地图' }).first().click();
     await alarm(/着火了/);
     await raise('missing', 'xinzhuang');
-    await alarm(/走失/);
+    await alarm(/走丢了/);
     await phone.getByRole('button', { name: '返回' }).click();
     await showMap(phone);
     const list = phone.getByRole('region', { name: '这里有 2 件' });

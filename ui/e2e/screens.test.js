@@ -224,7 +224,7 @@ test('a silent alert makes no sound and shows nothing at the station where it wa
   await raise(kiosk.page, 'missing', { silent: true });
   await sounds(dispatch, quiet);
   await kiosk.page.getByText('已登记').waitFor();
-  await queue(dispatch).getByRole('button', { name: /走失/ }).click();
+  await queue(dispatch).getByRole('button', { name: /走丢了/ }).click();
   await dispatch.page.getByText('静默上报：不要回拨、不要在现场响铃').waitFor();
   assert.deepEqual(await Promise.all([kiosk, second].map(notes)), still);
   assert.equal(await second.page.getByRole('alertdialog').count(), 0);

@@ -12,7 +12,7 @@ import (
 )
 
 func TestACallForSupportTextsAndCallsThePoliceNearby(t *testing.T) {
-	const support = "【蜂巢报警】同事请求支援：矛盾纠纷（辛屯村）。回1我去"
+	const support = "【蜂巢报警】同事请求支援：吵架、闹纠纷（辛屯村）。回1我去"
 	atThePost(t, func(p *post) {
 		police := &[]alerts.Grant{{Role: alerts.AuxiliaryPolice}}
 		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002"), Grants: police}, api.PersonChange{ID: "inf-he", Phone: new("13800000003"), Grants: police})
@@ -141,7 +141,7 @@ func TestAMissedCheckInIsTextedAsSuchAndSoIsItsAnswer(t *testing.T) {
 		signed := p.Event(roomtest.Post, call.Actor, in, call.Body)
 		signed.Client = call.Client
 		p.Judge(signed)
-		p.gets("vol-lin", 25*time.Second, "【蜂巢报警】同事到点没报平安，请支援：矛盾纠纷（辛屯村）。回1我去")
+		p.gets("vol-lin", 25*time.Second, "【蜂巢报警】同事到点没报平安，请支援：吵架、闹纠纷（辛屯村）。回1我去")
 		p.wait(2 * time.Minute)
 		if n := p.phone("vol-lin").Calls(); n != 1 {
 			t.Errorf("she was called %d times", n)

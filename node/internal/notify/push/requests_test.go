@@ -19,7 +19,7 @@ import (
 	"hivemesh/node/notifiers/ntfy"
 )
 
-const lamp = "【蜂巢任务】请您来办：公共设施损坏（辛屯村）"
+const lamp = "【蜂巢任务】请您来办：路灯、水电、路坏了（辛屯村）"
 
 type notification struct {
 	ID, Event, Title, Message, Click string
@@ -213,7 +213,7 @@ func TestAMediatorIsPushedWhenSheIsAsked(t *testing.T) {
 		p.takes("grid-zhou", in)
 		mediator.gets()
 		p.Record(roomtest.Post, "grid-zhou", in, &alerts.MediatorAsked{People: []alerts.PersonID{"med-song"}})
-		mediator.gets("【蜂巢任务】请您调解：矛盾纠纷")
+		mediator.gets("【蜂巢任务】请您调解：吵架、闹纠纷")
 	})
 }
 
