@@ -281,7 +281,7 @@ test('a copy gets questions, steps and outcomes of its own', long, async () => {
   await save('溺水：删除办结结果“移交公安办理”');
   const { asks, steps, codes } = (await office.get('/v1/rules')).categories.find((c) => c.name.zh === '溺水');
   const names = (list) => list.map((item) => item.name.zh).join(' ');
-  assert.deepEqual([asks, asks[2].choices, steps, codes].map(names), ['具体在哪里 现在是什么情况 人还在水里吗 几个人', '还在水里 已经上岸', '救人上岸 通知家属', '已救上岸 移交消防、急救 已送医院 核查属误报']);
+  assert.deepEqual([asks, asks[2].choices, steps, codes].map(names), ['具体在哪里 现在是什么情况 人还在水里吗 几个人', '还在水里 已经上岸', '救人上岸 通知家属', '已救上岸 移交消防、急救 核查属误报 已送医院']);
 });
 
 test('a fire that would wake only desks and kiosks has to be accepted', long, async () => {
