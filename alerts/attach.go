@@ -199,15 +199,13 @@ func (c Category) InvalidAnswers(answers map[string]string) []string {
 	return missing
 }
 
-// Attachments returns the incident's valid attachment events in order. Descriptions are dropped when the search ends,
-// unless it continues as another incident.
+// Attachments returns the incident's valid attachment events in order. Descriptions are dropped if the alarm ended, and
+// sounded again too late for them; see paused.go.
 func (r *Rules) Attachments(i *Incident) (out []Line) {
 	for k := range i.Log {
 		l := &i.Log[k]
 		_, attached := l.Event.Body.(*Attached)
 		switch {
-		case !attached && endsSearch(l.Event.Body) && l.Verdict.Accepted():
-			out = slices.DeleteFunc(out, func(l Line) bool { return l.Event.Kind == KindDescribed })
 		case !attached || !r.counts(i, l):
 		case l.Verdict.Code == Same: // recorded through two stations with two documents, one of which may be lost
 			at := slices.IndexFunc(out, func(first Line) bool { return first.Event.ID == l.Verdict.Lost.Event })
@@ -216,7 +214,11 @@ func (r *Rules) Attachments(i *Incident) (out []Line) {
 			out = append(out, *l)
 		}
 	}
-	return out
+	if len(out) == 0 {
+		return nil
+	}
+	pauses := pausesOf(i)
+	return slices.DeleteFunc(out, func(l Line) bool { return lapsedIn(pauses, &l) })
 }
 
 // counts reports whether an attachment event is valid. A leader running an older version records it with the verdict
@@ -229,18 +231,6 @@ func (r *Rules) counts(i *Incident, l *Line) bool {
 		return l.Verdict.Lost != nil
 	case Unknown:
 		return r.denied(l.Event.Kind, l.Event.Actor, l.By, i) == nil
-	}
-	return false
-}
-
-func endsSearch(b Body) bool {
-	switch b := b.(type) {
-	case *Registered:
-		return b.Void
-	case *Corrected:
-		return b.endsAlarm()
-	case *StoodDown, *Resolved, *Cancelled:
-		return true
 	}
 	return false
 }

@@ -3,6 +3,7 @@ package alerts
 import (
 	"strings"
 	"testing"
+	"time"
 )
 
 // papers are the attachments stored at a station.
@@ -29,7 +30,7 @@ func describing(answers ...string) *Described {
 	return d
 }
 
-// Answers of several descriptions are combined. When the search ends and restarts, earlier descriptions are dropped.
+// Answers of several descriptions are combined. They return if the alarm sounds again within 24 hours of its end.
 func TestADescriptionAddsUp(t *testing.T) {
 	s, p := newStory(t), papers{}
 	s.raise("abduction")
@@ -48,13 +49,43 @@ func TestADescriptionAddsUp(t *testing.T) {
 	if d := shown(); len(d.Answers) != 1 {
 		t.Errorf("an answer that was taken back stands: %v", d)
 	}
-	s.tell(Accepted, "post", "li", &StoodDown{})
-	if shown, _ := s.rules.Redact(Subject{Person: "li", Roles: []Role{Dispatcher}}, s.rules.WithAttachments(s.now(), p.find)); shown.Description != nil {
-		t.Errorf("shown after the end: %v", shown.Description)
+	describe("post", "li", "hurt", "yes")
+	ended := func() {
+		t.Helper()
+		s.tell(Accepted, "post", "li", &StoodDown{})
+		i := s.rules.WithAttachmentsFrom(s.now(), AttachmentSource{Find: p.find, Keeps: true})
+		if _, injured := hurt(i); injured || i.Description != nil || i.Facts.described != nil {
+			t.Errorf("after the end it still counts: %v", i.Facts.described)
+		}
+		for role, want := range map[Role]bool{Dispatcher: true, CountyCentre: true, Officer: false, Auditor: false, Admin: false} {
+			if d := s.rules.Next(Subject{Person: "x", Roles: []Role{role}, Kind: PolicePost}, i).KeptDescription; (d != nil) != want {
+				t.Errorf("after the end %s is shown %v", role, d)
+			}
+		}
 	}
-	s.tell(Accepted, "post", "li", &WaveCalled{Number: 2, Ring: 3000, Continues: true})
+	soundsAgain := func(after time.Duration) {
+		s.clock = s.clock.Add(after)
+		s.tell(Accepted, "post", "li", &WaveCalled{Number: s.now().NextWave(), Ring: 3000, Continues: true})
+	}
+	for range 2 { // each end has its own 24 hours
+		ended()
+		soundsAgain(23 * time.Hour)
+		if d := shown(); d == nil || d.Answers["person"] != "红棉袄" {
+			t.Fatalf("the alarm sounds again with %v", d)
+		}
+	}
+	s.apply(Entry{Index: s.state.Index + 1, Event: s.event("post", "li", &StoodDown{}), Verdict: Verdict{Code: "undone"}, At: s.clock})
+	if d := shown(); d == nil {
+		t.Error("an ending that was taken back has put it aside")
+	}
+	ended()
+	soundsAgain(25 * time.Hour)
 	if d := shown(); d != nil {
 		t.Errorf("every station has deleted it, and one shows %v", d)
+	}
+	describe("post", "li", "vehicle", "三轮")
+	if d := shown(); d == nil || len(d.Answers) != 1 {
+		t.Errorf("described anew: %v", d)
 	}
 }
 

@@ -15,6 +15,7 @@ import (
 // Facts is what a station has worked out of an incident's answers and marks.
 type Facts struct {
 	described   map[string]describedAnswer // the latest public answers here by question, also those that were taken back
+	kept        *Description               // of an alarm that has ended: for desks alone, and nothing follows from it
 	injury      *injury                    // the run card asks for it with each candidate; nil: not worked out
 	conclusions []Conclusion
 	askedAnew   map[PersonID]time.Time // when they gave the answers that have lapsed

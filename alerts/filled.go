@@ -13,6 +13,8 @@ type AttachmentSource struct {
 	Log func(*Incident) []Line
 	// NoneLost promises that Find reports no attachment as lost, which spares the search for whom to ask again.
 	NoneLost bool
+	// Keeps says that the station keeps descriptions after the end of their alarm, and shows them to desks.
+	Keeps bool
 }
 
 // WithAttachments returns i with the content of its attachments, or i itself if there is none. have looks up an
@@ -25,19 +27,29 @@ func (r *Rules) WithAttachments(i *Incident, have func(Hash) *Attachment) *Incid
 // WithAttachmentsFrom is WithAttachments for a source that can spare some of the work.
 func (r *Rules) WithAttachmentsFrom(i *Incident, source AttachmentSource) *Incident {
 	d, c, described := r.descriptionAndCaller(i, source.Find)
+	var kept *Description
+	if described != nil {
+		if _, paused := lasting(pausesOf(i)); paused {
+			kept, d, described = d, nil, nil
+		}
+	}
+	if !source.Keeps {
+		kept = nil
+	}
 	var lost []PersonID
 	if !source.NoneLost {
 		lost = r.reportersToAskAgain(i, source.Find)
 	}
 	n := i.withTextsFrom(source)
 	rung := slices.ContainsFunc(i.MergedIncidents, (*Incident).MayRing)
-	if described == nil && d == nil && c == nil && lost == nil && !rung {
+	unchanged := described == nil && kept == nil && c == nil && lost == nil && !rung
+	if unchanged {
 		return n
 	}
 	if n == i {
 		n = new(*i)
 	}
-	n.Description, n.Caller, n.WordsLost, n.Facts.described = d, c, lost, described
+	n.Description, n.Caller, n.WordsLost, n.Facts.described, n.Facts.kept = d, c, lost, described, kept
 	if rung {
 		n.MergedIncidents = slices.Clone(n.MergedIncidents)
 		for k, m := range n.MergedIncidents {
@@ -57,7 +69,14 @@ type describedAnswer struct {
 
 func (r *Rules) descriptionAndCaller(i *Incident, have func(Hash) *Attachment) (d *Description, c *Caller, described map[string]describedAnswer) {
 	for _, from := range append(slices.Clip(i.MergedIncidents), i) {
-		for _, l := range r.Attachments(from) {
+		lines := r.Attachments(from)
+		if from != i {
+			pauses := pausesFor(from, i)
+			_, aside := lasting(pauses)
+			aside = aside && len(i.Waves) == 0 // i has no alarm of its own that could have ended
+			lines = slices.DeleteFunc(lines, func(l Line) bool { return aside || lapsedIn(pauses, &l) })
+		}
+		for _, l := range lines {
 			a := have(l.Event.Body.(*Attached).SHA256)
 			switch {
 			case l.Event.Kind == KindDescribed && a != nil && a.Described != nil:

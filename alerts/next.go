@@ -13,6 +13,8 @@ type ShownNext struct {
 	May     []Kind  `json:"may,omitempty" doc:"event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues"`
 
 	Numbers map[IncidentID]Caller `json:"numbers,omitempty" doc:"by report: how to ring the reporters who agreed to be rung by whoever has it in hand"`
+
+	KeptDescription *Description `json:"kept_description,omitempty" doc:"the description of an alarm that has ended, for 24 hours; for dispatchers at posts and centres"`
 }
 
 // Waiting is the next step that a closed incident waits for.
@@ -49,6 +51,7 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 		}
 	}
 	n.Waiting, n.Numbers = r.waiting(i, who.Person, by, n.May), r.numbersFor(who, i)
+	n.KeptDescription = keptDescription(r, who, i)
 	if here := who.Bounds.Within(who.Roles, i.Raised.Place); hasAnyRole(here, dispatchRoles) || hasAnyRole(here, callerRoles) || r.ringsBack(who, i) {
 		n.Caller = i.Caller
 	}

@@ -31,6 +31,9 @@ func (r *Rules) MaySeeDelivery(who Subject, i *Incident) bool {
 // MayGetMedia reports whether who may have a photo or voice message because of i: what he is shown of i names it, or he added
 // it himself.
 func (r *Rules) MayGetMedia(who Subject, i *Incident, file Hash) bool {
+	if d := keptDescription(r, r.asVisitor(who, i), i); d != nil && d.Photo != nil && *d.Photo == file {
+		return true
+	}
 	shown, ok := r.Redact(who, i)
 	photos, voices := i.mediaBy(r.asVisitor(who, i).Person)
 	return ok && shown.Shows(file) || (slices.Contains(photos, file) || slices.Contains(voices, file)) && !r.KeptFromDevice(who, i)

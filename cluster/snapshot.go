@@ -84,6 +84,11 @@ type SnapshotSource struct {
 // WriteSnapshot writes a snapshot of the cells, of the registers in the station's folder dir, and of its attachments. h comes without
 // cells.
 func WriteSnapshot(to io.Writer, id *trust.Identity, h SnapshotHead, cells []SnapshotSource, dir string, texts *documents.Attachments) error {
+	return writeSnapshot(to, id, h, cells, dir, texts, nil)
+}
+
+// writeSnapshot is WriteSnapshot without the attachments in leftOut.
+func writeSnapshot(to io.Writer, id *trust.Identity, h SnapshotHead, cells []SnapshotSource, dir string, texts *documents.Attachments, leftOut map[alerts.Hash]bool) error {
 	sum := sha256.New()
 	w := io.MultiWriter(to, sum)
 	h.Version, h.Root, h.By, h.At, h.People = snapshotVersion, id.Root.Raw, id.Station, time.Now().UnixMilli(), documents.HasRegisters(dir)
@@ -117,7 +122,13 @@ func WriteSnapshot(to io.Writer, id *trust.Identity, h SnapshotHead, cells []Sna
 		}
 	}
 	if h.Texts {
-		if err := errors.Join(texts.Each(write), write([]byte{})); err != nil {
+		writeText := func(doc []byte) error {
+			if leftOut[sha256.Sum256(doc)] {
+				return nil
+			}
+			return write(doc)
+		}
+		if err := errors.Join(texts.Each(writeText), write([]byte{})); err != nil {
 			return fmt.Errorf("attachments: %w", err)
 		}
 	}
@@ -298,7 +309,10 @@ func (f *snapshotFile) seal(keyring *trust.Keyring, by alerts.StationID) error {
 }
 
 // Snapshot writes a snapshot of all that this station has. h brings the county's configuration.
-func (c *Peer) Snapshot(to io.Writer, h SnapshotHead) error {
+func (c *Peer) Snapshot(to io.Writer, h SnapshotHead) error { return c.SnapshotWithout(to, h, nil) }
+
+// SnapshotWithout is Snapshot without the attachments in leftOut.
+func (c *Peer) SnapshotWithout(to io.Writer, h SnapshotHead, leftOut map[alerts.Hash]bool) error {
 	var cells []SnapshotSource
 	for _, id := range c.recordCells() {
 		r := c.record(id)
@@ -309,5 +323,5 @@ func (c *Peer) Snapshot(to io.Writer, h SnapshotHead) error {
 		cells = append(cells, SnapshotSource{Cell: id, Founders: c.founders(id), Pending: pending, Copy: r.Copy(), Pages: r.Pages})
 	}
 	h.Certs, h.Revocations = c.cfg.Keyring.Certs(), c.cfg.Keyring.SignedRevocations()
-	return WriteSnapshot(to, c.cfg.Identity, h, cells, c.cfg.Dir, c.attachments)
+	return writeSnapshot(to, c.cfg.Identity, h, cells, c.cfg.Dir, c.attachments, leftOut)
 }

@@ -33,7 +33,8 @@ version: 2
 #   it was opened again. Only while its level is village.
 # asks: guided questions. post: choices after which the village is not told; until such a question is answered, it is not
 #   told either. With public, responders see the answer while the alarm is open (whom to look for, what is
-#   dangerous there). The record does not hold it, and every station deletes it when the alarm ends.
+#   dangerous there). The record does not hold it. Boxes delete it when the alarm ends; posts and centres keep it for
+#   24 hours more, for desks only, and it returns if the alarm sounds again by then.
 #   where, if public, is what a receipt asks when the alarm has no better place than its station; a known name moves the alarm there.
 #   hurt with the answer yes, or a choice hurt, says that somebody is hurt. danger with yes tells villagers to keep their distance.
 #   chooses: mediator: the answer is one of the mediators of the village by name; he is asked first, alone, for the time of the

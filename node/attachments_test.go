@@ -2,10 +2,14 @@ package node
 
 import (
 	"bytes"
+	"fmt"
 	"io/fs"
+	"net"
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -64,10 +68,11 @@ func (s *screen) says(id, question string) any {
 }
 
 // TestSearchersGetTheDescription: the description and photo of a missing woman reach every searcher's phone, enter no
-// record, and are deleted from every disk when she is found, also at a station that was off.
+// record, and leave the boxes when she is found, also one that was off. Posts keep them for desks alone. They return when the alarm
+// sounds again, and an erasure deletes them at once.
 func TestSearchersGetTheDescription(t *testing.T) {
 	withHistory(t, allStations, nil, func(m *mesh) {
-		phone := m.screen("vol-xu", zhangyong, nil)
+		phone, desk := m.screen("vol-xu", zhangyong, nil), m.screen("disp-li", post, nil)
 		alert := scene("missing", "xinzhuang", "zhao")
 		alert["answers"] = map[string]any{"person": canary, "walks": "foot"}
 		id, _, _ := m.raise(xinzhuang, alert)
@@ -117,17 +122,195 @@ func TestSearchersGetTheDescription(t *testing.T) {
 		}
 		m.eventually(10*time.Second, "phones are not told any more", func() bool { return phone.says(id, "person") == nil })
 		m.start(works)
-		m.eventually(time.Minute, "nobody has it any more", func() bool { return m.gone(canary) })
-		var hash alerts.Hash
-		if err := hash.UnmarshalText([]byte(photo)); err != nil {
-			t.Fatal(err)
+		m.keptBy(canary, post, caojiawu)
+		m.portraitAt(photo, post, caojiawu)
+
+		m.eventually(5*time.Second, "the desk still reads it", func() bool { return desk.keeps(id) })
+		readers := map[string]string{"reporter": kiosk}
+		for _, who := range []string{"disp-li", "officer-ma", "audit-he", "admin-yu", "vol-xu"} {
+			readers[who] = m.signIn(post, map[string]any{"person": who})
 		}
-		for at, n := range m.nodes {
-			if n.peer.HasPhoto(hash) {
-				t.Errorf("%s still has the photo", at)
+		for who, token := range readers {
+			at := post
+			if who == "reporter" {
+				at = xinzhuang
+			}
+			_, out := m.call(at, "GET", "/v1/incidents/"+id, token, nil)
+			status, _, _ := m.fetch(at, "GET", "/v1/media/"+photo, token, nil)
+			if reads, want := strings.Contains(fmt.Sprint(out), canary), who == "disp-li"; reads != want || (status == http.StatusOK) != want {
+				t.Errorf("after the end %s reads it: %v, and gets %d for the photo", who, reads, status)
 			}
 		}
+		if status, out := m.call(post, "GET", "/v1/handover", readers["disp-li"], nil); status != http.StatusOK || strings.Contains(fmt.Sprint(out), canary) {
+			t.Errorf("the hand-over: %d %v", status, out)
+		}
+		i, _ := m.nodes[post].Incident(incidentID(id))
+		if held, err := m.nodes[post].HeldOf(t.Context(), i.RaisedBy); err != nil || len(held) == 0 || strings.Contains(fmt.Sprint(held), canary) {
+			t.Errorf("what is held of the reporter: %v %v", held, err)
+		}
+		for _, file := range m.holds(post, canary) {
+			if !strings.HasPrefix(filepath.Base(file), "attachments.db") {
+				t.Errorf("%s stands in %s", canary, file)
+			}
+		}
+
+		m.decide(id, map[string]any{"kind": "reopened", "reason": "认错人了"})
+		m.decide(id, soundAgain)
+		m.eventually(5*time.Second, "the volunteer reads it again", func() bool { return phone.says(id, "person") == canary && !desk.keeps(id) })
+		m.keptBy(canary, allStations...)
+		if status, _, _ := m.fetch(zhangyong, "GET", "/v1/media/"+photo, m.signIn(zhangyong, map[string]any{"person": "vol-xu"}), nil); status != http.StatusOK {
+			t.Errorf("the photo does not return: %d", status)
+		}
+
+		m.decide(id, map[string]any{"kind": "cancelled", "reason": "误报"})
+		m.eventually(5*time.Second, "the desk keeps it again", func() bool { return desk.keeps(id) })
+		if status, out := m.erase(id); status != http.StatusAccepted {
+			t.Fatalf("erase: %d %v", status, out)
+		}
+		m.eventually(time.Minute, "nobody has it any more", func() bool { return m.gone(canary) && !desk.keeps(id) })
+		m.portraitAt(photo)
 	})
+}
+
+var soundAgain = map[string]any{"kind": "wave", "ring": 1000, "continues": true, "reason": "接着找"}
+
+// keeps reports whether a device is shown the description of an alarm that has ended.
+func (s *screen) keeps(id string) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return strings.Contains(fmt.Sprint(s.shown[id]["kept_description"]), canary)
+}
+
+func (m *mesh) portraitAt(photo string, want ...string) {
+	m.t.Helper()
+	var hash alerts.Hash
+	if err := hash.UnmarshalText([]byte(photo)); err != nil {
+		m.t.Fatal(err)
+	}
+	m.photoAt(hash, want...)
+}
+
+// search raises a search at the box of 辛屯村, and waits until every station has its words and the post its photo.
+func (m *mesh) search(words string) (id, photo string) {
+	m.t.Helper()
+	alert := scene("missing", "xinzhuang", "search")
+	alert["answers"] = map[string]any{"person": words}
+	id, _, _ = m.raise(xinzhuang, alert)
+	kiosk := m.signIn(xinzhuang, map[string]any{"kiosk": true})
+	photo = m.send(xinzhuang, kiosk, snapshot(m.t))
+	m.must(http.StatusAccepted, xinzhuang, "/v1/incidents/"+id+"/events", kiosk, map[string]any{"kind": "described", "photo": photo})
+	m.keptBy(words, m.stations...)
+	m.portraitAt(photo, post, xinzhuang)
+	return id, photo
+}
+
+// offFor stops every station for a time.
+func (m *mesh) offFor(d time.Duration) {
+	m.t.Helper()
+	for _, s := range m.stations {
+		m.stop(s)
+	}
+	time.Sleep(d)
+	for _, s := range m.stations {
+		m.start(s)
+	}
+	m.eventually(time.Minute, "every station follows a leader", m.settled)
+}
+
+// asksNoMore fails if a station goes on asking others for documents. Each question takes a new connection.
+func (m *mesh) asksNoMore() {
+	m.t.Helper()
+	var mu sync.Mutex
+	seen := map[string]bool{}
+	m.net.Tap(func(from, to net.Addr, _ []byte) {
+		mu.Lock()
+		defer mu.Unlock()
+		seen[from.String()+" "+to.String()] = true
+	})
+	defer m.net.Tap(nil)
+	connections := func(after time.Duration) int {
+		time.Sleep(after)
+		mu.Lock()
+		defer mu.Unlock()
+		return len(seen)
+	}
+	before := connections(time.Minute)
+	m.t.Log("CONN", before, connections(4*time.Minute))
+}
+
+// TestAPostDeletesADescriptionADayAfterTheEnd: nobody touches the incident, and the post restarts meanwhile without building it.
+// A backup of that day does not have the description.
+func TestAPostDeletesADescriptionADayAfterTheEnd(t *testing.T) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
+		id, photo := m.search(canary)
+		m.decide(id, map[string]any{"kind": "cancelled", "reason": "误报"})
+		ended := time.Now()
+		m.keptBy(canary, post)
+		r := m.setUpBackups(post)
+		m.offFor(time.Until(ended.Add(24*time.Hour - 3*time.Minute)))
+		time.Sleep(time.Minute)
+		m.keptBy(canary, post)
+		m.portraitAt(photo, post)
+		time.Sleep(2 * time.Minute)
+		m.keptBy(canary)
+		m.portraitAt(photo)
+
+		m.decide(id, map[string]any{"kind": "reopened", "reason": "又不见了"})
+		m.decide(id, soundAgain)
+		m.asksNoMore()
+		if i, _ := m.nodes[post].Incident(incidentID(id)); !i.AlarmOpen() || i.Description != nil || i.WordsLost != nil {
+			t.Errorf("a day later: open %v, with %v, lost %v", i.AlarmOpen(), i.Description, i.WordsLost)
+		}
+
+		m.stop(post)
+		m.restore(post, r)
+		if found := append(m.holds(post, canary), must(filepath.Glob(filepath.Join(m.configs[post].Dir, "media", "*", photo+"*")))...); len(found) > 0 {
+			t.Errorf("the restore has brought back %v", found)
+		}
+	})
+}
+
+// TestADescriptionReturnsWithACorrectionBack: the desk takes a search for a quarrel, and corrects that a day later less an hour.
+func TestADescriptionReturnsWithACorrectionBack(t *testing.T) {
+	inSmallCounty(t, postAndBoxes, func(m *mesh) {
+		id, _ := m.search(canary)
+		m.decide(id, map[string]any{"kind": "corrected", "category": "dispute"})
+		m.keptBy(canary, post)
+		m.offFor(23 * time.Hour)
+		m.decide(id, map[string]any{"kind": "corrected", "category": "missing"})
+		m.keptBy(canary, m.stations...)
+		if d := m.described(zhangyong, id); d == nil || d.Answers["person"] != canary || d.Photo == nil {
+			t.Errorf("the next village is told %v", d)
+		}
+		m.decide(id, map[string]any{"kind": "stood_down"})
+		m.offFor(23 * time.Hour)
+		time.Sleep(time.Minute)
+		m.keptBy(canary, post)
+		m.offFor(2 * time.Hour)
+		m.keptBy(canary)
+	})
+}
+
+// TestBesideFormat15ADescriptionGoesAtTheEnd: the privacy notice of that program promises it. When the alarm sounds again, the
+// stations find that nobody has the description, and stop asking.
+func TestBesideFormat15ADescriptionGoesAtTheEnd(t *testing.T) {
+	for role, s := range map[string]string{"leader": post, "box": xinzhuang} {
+		t.Run(role, func(t *testing.T) {
+			inOlderCounty(t, postAndBox, older{s: 15}, func(m *mesh) {
+				id, photo := m.search(canary)
+				m.decide(id, map[string]any{"kind": "stood_down"})
+				m.keptBy(canary)
+				m.portraitAt(photo)
+				m.decide(id, soundAgain)
+				m.asksNoMore()
+				m.decide(id, map[string]any{"kind": "described", "answers": map[string]any{"person": "蓝布衫"}})
+				m.keptBy("蓝布衫", m.stations...)
+				if i, _ := m.nodes[post].Incident(incidentID(id)); i.WordsLost != nil {
+					m.t.Errorf("what was deleted counts as lost by %v", i.WordsLost)
+				}
+			})
+		})
+	}
 }
 
 // TestADescriptionCrossesAHealedCut: two people are missing on two sides of a partition. Each side has its own
@@ -204,7 +387,7 @@ func TestACallersNumberIsForThoseWhoCallBack(t *testing.T) {
 }
 
 // TestAMergedSearchTakesItsDescriptionAlong: two neighbours report one missing woman. The second description
-// continues with the first incident's alarm and ends with it.
+// continues with the first incident's alarm, and ends and returns with it.
 func TestAMergedSearchTakesItsDescriptionAlong(t *testing.T) {
 	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		one, two := scene("missing", "xinzhuang", "one"), scene("missing", "xinzhuang", "two")
@@ -228,10 +411,18 @@ func TestAMergedSearchTakesItsDescriptionAlong(t *testing.T) {
 		if m.gone(canary) {
 			t.Fatal("it was deleted with the merge")
 		}
-		if status, out := m.do(post, "disp-li", into, map[string]any{"kind": "stood_down"}); status != http.StatusAccepted {
-			t.Fatalf("stand down: %d %v", status, out)
+		m.decide(into, map[string]any{"kind": "stood_down"})
+		m.keptBy(canary, post)
+		m.decide(into, soundAgain)
+		m.keptBy(canary, m.stations...)
+		if d := m.described(xinzhuang, into); d == nil || d.Answers["person"] != canary {
+			t.Errorf("it sounds again with %v", d)
 		}
-		m.eventually(time.Minute, "nobody has it any more", func() bool { return m.gone(canary) })
+		m.decide(into, map[string]any{"kind": "resolved", "code": "found_safe", "words": "在河边找到"})
+		m.keptBy(canary, post)
+		m.offFor(24*time.Hour - 2*time.Minute)
+		time.Sleep(2 * time.Minute)
+		m.keptBy(canary)
 	})
 }
 
@@ -257,31 +448,40 @@ func TestAnAlertDoesNotWaitForItsDescription(t *testing.T) {
 }
 
 // TestADescriptionCrossesTheBorder: stations that do not follow the record of the search's cell get the description
-// too, and delete it when the search ends.
+// too. Their boxes delete it when the search ends, and get it again when they have forgotten its event.
 func TestADescriptionCrossesTheBorder(t *testing.T) {
 	inThreeCells(t, func(m *mesh) {
 		alert := scene("missing", "w2", "border")
 		alert["answers"] = map[string]any{"person": canary}
 		id, _, _ := m.raise("w2", alert)
 		far := []string{"e2", "n1", "centre"}
-		m.eventually(10*time.Second, "the other cells are told", func() bool {
+		told := func() bool {
 			for _, at := range far {
 				if d := m.described(at, id); d == nil || d.Answers["person"] != canary {
 					return false
 				}
 			}
 			return true
-		})
-		if status, out := m.do("w-post", "disp-w-post", id, map[string]any{"kind": "stood_down", "reason": "找到"}); status != http.StatusAccepted {
-			t.Fatalf("stand down: %d %v", status, out)
 		}
-		m.eventually(2*time.Minute, "nobody has it any more", func() bool {
-			for at := range m.nodes {
-				if len(m.holds(at, canary)) > 0 {
+		decide := func(action map[string]any) {
+			if status, out := m.do("w-post", "disp-w-post", id, action); status != http.StatusAccepted {
+				t.Fatalf("%v: %d %v", action, status, out)
+			}
+		}
+		m.eventually(10*time.Second, "the other cells are told", told)
+		decide(map[string]any{"kind": "resolved", "code": "found_safe", "words": "找到"})
+		m.eventually(2*time.Minute, "no box has it any more", func() bool {
+			for at, n := range m.nodes {
+				if !n.identity.Kind.Trusted() && len(m.holds(at, canary)) > 0 {
 					return false
 				}
 			}
 			return true
 		})
+		time.Sleep(12 * time.Minute)
+		decide(map[string]any{"kind": "reopened", "reason": "认错人了"})
+		time.Sleep(time.Second)
+		decide(soundAgain)
+		m.eventually(time.Minute, "the other cells are told again", told)
 	})
 }

@@ -197,7 +197,7 @@ func TestACountyIsRestoredWithoutWhatWasErasedSince(t *testing.T) {
 	})
 }
 
-// A description is deleted when its search ends. Orders of earlier programs therefore do not name it, and it came back.
+// Earlier programs delete a description when its search ends. Their orders therefore do not name it, and it came back.
 func TestAnOrderErasesAllThatAnEarlierBackupHasOfItsIncident(t *testing.T) {
 	inSmallCounty(t, threeVoters, func(m *mesh) {
 		alert := scene("missing", "xinzhuang", "search")

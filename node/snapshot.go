@@ -23,20 +23,20 @@ import (
 	"hivemesh/node/web"
 )
 
-// Snapshot writes a snapshot of all data of this running station.
+// Snapshot writes a snapshot of all data of this running station, except the descriptions of alarms that have ended.
 func (n *Node) Snapshot(to io.Writer) error {
 	h, err := tablesOf(n.cfg.Dir)
 	if err != nil {
 		return err
 	}
-	return n.peer.Snapshot(to, h)
+	return n.peer.SnapshotWithout(to, h, n.attachments.KeptAside())
 }
 
 // newBackups makes the room that writes snapshots and files to the backup folder.
 func (n *Node) newBackups(env Environment) {
 	n.backups = backup.New(backup.Config{
 		Station: n.cfg, Self: n.identity.Who, Root: n.identity.Root, HasAuthority: n.authority != nil, Peer: n.peer,
-		Snapshot: n.Snapshot, Check: checkSnapshot, Missing: n.attachments.Missing, Monitor: n.monitor,
+		Snapshot: n.Snapshot, Check: checkSnapshot, Missing: n.attachments.Missing, LeftOut: n.attachments.KeptAside, Monitor: n.monitor,
 		People: n.people.Latest, RepeatPeople: func(ctx context.Context) (bool, error) { return n.people.Repeat(ctx, n.door) },
 		ReleaseKey: env.Box.KeyFile,
 	})

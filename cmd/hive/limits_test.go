@@ -44,6 +44,7 @@ var limitSources = map[string]string{
 	"an upload that no event names":                 "cluster/media MaxUnreferenced",
 
 	"messages between a reporter and those who work on his report": "alerts MaxMessages",
+	"public answers and the photo after an alarm ends":             "alerts keepDescriptions",
 	"mediators who are asked to join at once":                      "alerts MaxMediatorsAsked",
 	"rows of a category that send it to a department":              "alerts maxRoutes",
 	"a message in an alarm's channel, or to or from a reporter":    "alerts maxMessage",

@@ -53,7 +53,7 @@ func (s *actionServer) checkDescription(i *alerts.Incident, b *alerts.Described)
 			"add a note instead").At("body.kind")
 	}
 	if !mergeTarget(s.incidents, i).AlarmOpen() {
-		return api.NewProblem(http.StatusConflict, "alarm_over", "the alarm is over, and its descriptions were deleted",
+		return api.NewProblem(http.StatusConflict, "alarm_over", "the alarm is over, and takes no more descriptions",
 			"add a note instead; if the search continues with a new wave, descriptions are possible again").At("body.kind")
 	}
 	if missing := category.InvalidAnswers(b.Answers); len(missing) > 0 {

@@ -63,6 +63,7 @@
     {/each}
   </ul>
   <p class="quiet">{say('held.long')}</p>
+  <p class="quiet">{say('notice.keep.public')}</p>
   {#if held.partial}<p>{say('held.partial')}</p>{/if}
   <p class="quiet">{say('held.cells')}</p>
   {#if !onBox}<button type="button" onclick={() => window.print()}>{say('handover.print')}</button>{/if}

@@ -49,6 +49,7 @@ type Config struct {
 	Snapshot     func(io.Writer) error
 	Check        func(snapshot io.Reader) error
 	Missing      func() (texts, photos int)                   // what events name and this station does not hold
+	LeftOut      func() map[alerts.Hash]bool                  // photos that no backup may have; may be nil
 	People       func() ([]byte, error)                       // see people.Registry.Latest
 	RepeatPeople func(context.Context) (done bool, err error) // see people.Registry.Repeat
 	ReleaseKey   string                                       // the file with the public release key

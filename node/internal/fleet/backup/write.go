@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"filippo.io/age"
 	"github.com/goccy/go-yaml"
@@ -77,6 +78,7 @@ func (n *Nightly) writeBackup(ctx context.Context, t target) (Result, error) {
 	if err != nil {
 		return Result{}, err
 	}
+	photos = n.withoutLeftOut(photos)
 	m := n.manifest(newest(list).Number + 1)
 	m.Photos, m.Missing, m.Copies = len(photos), n.missing(), copiesOf(t.station)
 	for _, o := range n.cfg.Peer.Directory().Erasures() {
@@ -230,3 +232,16 @@ func (n *Nightly) writeLatest(ctx context.Context, t target, number int) error {
 
 // errOvertaken leaves the file to the next look: people changed meanwhile, so a register that it names may be deleted.
 var errOvertaken = errors.New("overtaken")
+
+// withoutLeftOut drops the files of the photos that no backup may have.
+func (n *Nightly) withoutLeftOut(photos []string) []string {
+	if n.cfg.LeftOut == nil {
+		return photos
+	}
+	leftOut := n.cfg.LeftOut()
+	return slices.DeleteFunc(photos, func(name string) bool {
+		var h alerts.Hash
+		hash, _, _ := strings.Cut(filepath.Base(name), ".")
+		return h.UnmarshalText([]byte(hash)) == nil && leftOut[h]
+	})
+}

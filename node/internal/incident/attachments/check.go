@@ -138,15 +138,23 @@ func (a *Store) checkAttachment(i *alerts.Incident, h alerts.Hash) {
 	a.mu.Unlock()
 	switch {
 	case w == nil:
-		if named && !a.expired(i, h) {
+		if named && !a.unwanted(i, h, ref) {
 			a.fetchLater(i, h, ref)
 		}
 	case w.Incident != i.ID:
 	case a.obsolete(i, h, w):
 		a.remove(h)
+	case w.Described != nil && a.descriptionsAside(i):
+		a.deleteLater(i)
 	case photoOf(w.Attachment) != nil && a.claimPhoto(h) && a.photos.keeps(i.Cell):
 		photo := *photoOf(w.Attachment)
-		a.tasks.schedule(photo, 0, func(ctx context.Context) error { return a.fetchPhoto(ctx, photo, []alerts.StationID{i.Station}) })
+		a.tasks.schedule(photo, 0, func(ctx context.Context) error {
+			err := a.fetchPhoto(ctx, photo, []alerts.StationID{i.Station})
+			if err != nil && a.beforeEnd(h, ref) {
+				return nil // no station may have it any more; it is asked for when somebody views it
+			}
+			return err
+		})
 	}
 }
 

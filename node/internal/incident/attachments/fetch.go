@@ -14,19 +14,33 @@ import (
 // fetchLater asks for an attachment of i that is not here, if this station may hold it, and finds out whether it is lost.
 func (a *Store) fetchLater(i *alerts.Incident, h alerts.Hash, ref attachmentRef) {
 	self := a.self.Station
+	if a.beforeEnd(h, ref) {
+		a.fetchAgainLater(i, h, ref)
+		return
+	}
 	a.inquireLater(i, h, ref)
 	if !a.mayHold(self, i, ref) || a.tasks.has(h) {
 		return
 	}
-	ask := func(ctx context.Context) error { return a.fetch(ctx, h, ref) }
+	ask := func(ctx context.Context) error {
+		if a.beforeEnd(h, ref) {
+			return nil // fetchAgainLater takes over
+		}
+		return a.fetch(ctx, h, ref)
+	}
 	if ref.kind != alerts.KindDescribed && ref.holders != alerts.HeldEverywhere {
 		ask = withBackoff(ask) // no search depends on it, and it may be lost for as long as the incident is kept
 	}
-	wait := mathrand.N(time.Duration(len(a.peer.Members())) * fetchSpread)
+	wait := a.spread()
 	if kind, _ := a.keyring.Kind(self); kind.Trusted() && ref.kind != alerts.KindDescribed {
 		wait += pushGrace
 	}
 	a.tasks.schedule(h, wait, ask)
+}
+
+// spread returns a random wait before a first request, so that the stations do not all ask at once.
+func (a *Store) spread() time.Duration {
+	return mathrand.N(time.Duration(len(a.peer.Members())) * fetchSpread)
 }
 
 // checkLater checks an incident, and shows it anew, once the disk gives its attachments.

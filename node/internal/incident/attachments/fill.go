@@ -56,7 +56,7 @@ func (a *Store) Fill(i *alerts.Incident) *alerts.Incident {
 		a.noteIfClosed(m)
 	}
 	return rules.WithAttachmentsFrom(i, alerts.AttachmentSource{
-		Find: a.finder(shown...), NoneLost: !a.anyLost(shown),
+		Find: a.finder(shown...), NoneLost: !a.anyLost(shown), Keeps: a.self.Kind.Trusted(),
 		Log: func(m *alerts.Incident) []alerts.Line { return a.fillLog(m, done[slices.Index(shown, m)]) },
 	})
 }

@@ -32,7 +32,7 @@ type Sort uint
 const (
 	Words    Sort = iota
 	Evidence      // a photo or voice message that an event names
-	Portrait      // the photo of a description, which no station keeps after the search
+	Portrait      // the photo of a description, which no post takes over after the search
 )
 
 // handsOver reports whether this station is a replaced box, which cannot tell of what it has the last copy.
@@ -114,7 +114,7 @@ func (a *Store) Wants(x Held) bool {
 
 func (a *Store) searchEnded(in alerts.IncidentID) bool {
 	if i, shown := a.view.Shown(in); shown {
-		return a.searchOver(i)
+		return a.descriptionsAside(i)
 	}
 	_, archived := a.view.Archived(in)
 	return archived

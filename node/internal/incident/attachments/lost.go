@@ -98,7 +98,7 @@ func (a *Store) inquire(ctx context.Context, h alerts.Hash, ref attachmentRef) e
 		return nil
 	}
 	i, known := a.view.Shown(ref.in)
-	if _, named := a.refOf(ref.in, h); !known || !named || a.expired(i, h) {
+	if _, named := a.refOf(ref.in, h); !known || !named || a.expired(i, h) || a.beforeEnd(h, ref) {
 		return nil
 	}
 	there := a.texts.AttachmentHolding(ctx, name, ref.taker)

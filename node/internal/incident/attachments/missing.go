@@ -21,7 +21,7 @@ func (a *Store) Missing() (texts, photos int) {
 	}
 	a.mu.Unlock()
 	for h, ref := range lacking {
-		if i, shown := a.view.Shown(ref.in); shown && !a.expired(i, h) && a.mayHold(a.self.Station, i, ref) {
+		if ref.in != alerts.DirectoryID && a.mayHave(a.self.Station, h, ref) && !a.beforeEnd(h, ref) {
 			texts++
 		}
 	}

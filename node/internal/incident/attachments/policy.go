@@ -18,7 +18,7 @@ func (a *Store) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttachment)
 	if !named {
 		ref = attachmentRef{kind: kindOf(w.Attachment), taker: self}
 	}
-	if name := nameOf(h, w.Attachment); a.expired(i, name) {
+	if name := nameOf(h, w.Attachment); a.unwanted(i, name, ref) {
 		return true
 	}
 	if w.Photo != nil {
@@ -31,7 +31,7 @@ func (a *Store) obsolete(i *alerts.Incident, h alerts.Hash, w *storedAttachment)
 	if holds && i.Status.Closed() {
 		return false // and it is not offered again after each start: a post that lacks it asks
 	}
-	if (w.Texts != nil || w.Caller != nil && i.Status != alerts.StatusArchived || w.Described != nil && !a.searchOver(i)) && (!named || !a.replicated(h, ref)) {
+	if (w.Texts != nil || w.Caller != nil && i.Status != alerts.StatusArchived || w.Described != nil && !a.descriptionsAside(i)) && (!named || !a.replicated(h, ref)) {
 		return false
 	}
 	return !holds && !namesReporter(i, h)
@@ -92,7 +92,7 @@ func (a *Store) mayHold(peer alerts.StationID, i *alerts.Incident, ref attachmen
 	case a.isPublic(i, ref):
 		return true
 	case ref.kind == alerts.KindDescribed:
-		return kind.Trusted() && !a.searchOver(i) // the search was sealed while it runs
+		return kind.Trusted() && (!a.descriptionsAside(i) || a.keepsAfterEnd(i)) // the search was sealed while it runs, or has ended
 	case ref.kind == alerts.KindCallerGiven && i.Status == alerts.StatusArchived:
 		return false
 	case kind.Trusted():
@@ -132,7 +132,10 @@ func (a *Store) workedOnAs(i *alerts.Incident) *alerts.Incident {
 
 // isPublic reports whether every station may hold an attachment of i now.
 func (a *Store) isPublic(i *alerts.Incident, ref attachmentRef) bool {
-	return (ref.kind == alerts.KindDescribed || ref.holders == alerts.HeldEverywhere && len(i.Waves) > 0) && !a.county.Rules().CategoryOf(i).Sealed && !a.searchOver(i)
+	if ref.kind == alerts.KindDescribed {
+		return !a.county.Rules().CategoryOf(i).Sealed && !a.descriptionsAside(i)
+	}
+	return ref.holders == alerts.HeldEverywhere && len(i.Waves) > 0 && !a.county.Rules().CategoryOf(i).Sealed && !a.searchOver(i)
 }
 
 // mayTransfer reports whether a peer may fetch or deliver the named attachment.
@@ -148,7 +151,7 @@ func (a *Store) mayHave(peer alerts.StationID, h alerts.Hash, ref attachmentRef)
 		return a.mayHold(peer, nil, ref) && !a.shiftExpired(h, ref)
 	}
 	i, known := a.view.Shown(ref.in)
-	return known && a.mayHold(peer, i, ref) && !a.expired(i, h)
+	return known && a.mayHold(peer, i, ref) && !a.unwanted(i, h, ref)
 }
 
 // policy lets the cluster ask which attachments may be exchanged with a peer. Before Load none may.

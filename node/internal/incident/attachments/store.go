@@ -41,8 +41,9 @@ const (
 var attachmentRetry = retry.Backoff{First: 250 * time.Millisecond, Longest: 30 * time.Second}
 
 // Store keeps what people wrote of incidents, as far as this station may hold it: by the rules for texts, descriptions
-// of missing persons at every station while the alarm is open, caller details at posts, centres and the station that took the
-// call until the incident is archived. What it may no longer hold is deleted, also after the station was down meanwhile.
+// of missing persons at every station while the alarm is open and at posts and centres for a day longer, caller details at posts,
+// centres and the station that took the call until the incident is archived. What it may no longer hold is deleted, also after the
+// station was down meanwhile.
 type Store struct {
 	self       trust.Who
 	peer       Peer
@@ -136,6 +137,9 @@ func (a *Store) Load() {
 // Start begins to fetch, copy and delete in the background, until Close.
 func (a *Store) Start() {
 	a.photos.start()
+	if a.self.Kind.Trusted() {
+		a.tasks.schedule(taskKey("find", ""), findKeptAfter, a.findKept)
+	}
 	a.tasks.start()
 	ctx, stop := context.WithCancel(context.Background())
 	a.keepStop = stop
@@ -181,8 +185,17 @@ func (a *Store) Find(h alerts.Hash) *alerts.Attachment {
 	return nil
 }
 
-// Read returns an attachment of an incident, which may be archived: then it is on disk alone.
+// Read returns an attachment of an incident, which may be archived: then it is on disk alone. It does not find a description
+// whose alarm has ended, which is for desks alone.
 func (a *Store) Read(in alerts.IncidentID, h alerts.Hash) *alerts.Attachment {
+	found := a.read(in, h)
+	if found != nil && found.Described != nil && a.searchEnded(in) {
+		return a.missing(h)
+	}
+	return found
+}
+
+func (a *Store) read(in alerts.IncidentID, h alerts.Hash) *alerts.Attachment {
 	if a.peer.Directory().IsErased(in, h) {
 		return &alerts.Attachment{Erased: true}
 	}
@@ -245,6 +258,9 @@ func (a *Store) remove(h alerts.Hash) {
 	a.tasks.schedule(h, 0, func(context.Context) error {
 		if write != nil && !write.over() {
 			return errors.New("it is still being written")
+		}
+		if header, shown := a.view.Header(w.Incident); shown && w.Described != nil && a.self.Kind.Trusted() {
+			a.showAnew(header.Cell, w.Incident) // desks were still shown it
 		}
 		if photo != nil && !a.photoShown(*photo) {
 			if err := a.media.DropPhoto(*photo); err != nil {

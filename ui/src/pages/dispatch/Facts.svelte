@@ -21,7 +21,7 @@
 
   const category = $derived(desk.county.category(i.category));
   const closed = $derived(isClosed(i));
-  const photo = $derived(i.description?.photo ?? i.card?.photo);
+  const photo = $derived((i.description ?? i.kept_description)?.photo ?? i.card?.photo);
   const described = $derived(descriptionOf(i, category).join(say('desk.comma')));
   const news = $derived(additionsOf(i)[0]);
   const seen = $derived(sightingWords(i, desk.county, clock.now));

@@ -15,7 +15,7 @@ import { isWithDepartment } from './shortfall';
 
 /** The description that helpers see, one answer per line, in the order of the questions. */
 export function descriptionOf(i: Shown, c: Category | undefined): string[] {
-  const answers = { ...i.told, ...i.description?.answers };
+  const answers = { ...i.told, ...(i.description ?? i.kept_description)?.answers };
   return descriptionLines(c, Object.fromEntries(publicAsks(c).map((q) => [q.id, answers[q.id] ?? ''])));
 }
 

@@ -132,7 +132,7 @@ export const desk = {
   'desk.responder.way': 'accepted: {how}',
   'desk.responder.call': 'Call {number}',
 
-  'desk.describe.seen': 'Whoever helps sees it; deleted when the alarm ends',
+  'desk.describe.seen': 'Whoever helps sees it; after the end only dispatchers do, for 24 hours',
   'desk.describe.save': 'Save',
 
   'desk.caller.name': 'Name of whoever reports',

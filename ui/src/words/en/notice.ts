@@ -9,7 +9,7 @@ export const notice = {
   'notice.keep': 'How long it is kept',
   'notice.keep.years': 'What was written is deleted {n} years after the incident was archived.',
   'notice.keep.range': 'What was written is deleted {from} to {to} years after the incident was archived, depending on its kind.',
-  'notice.keep.public': 'Descriptions and photos shown to people nearby are deleted as soon as the alarm ends.',
+  'notice.keep.public': 'Descriptions and photos shown to people nearby are deleted from phones, kiosks and village stations as soon as the alarm ends. In case the end was a mistake, police posts and centres keep them for 24 hours, for dispatchers only. If the alarm sounds again in that time, they are shown again.',
   'notice.rights': 'You can',
   'notice.rights.how': 'See your data, correct it or have it deleted: ask whoever is responsible, or go to the police post.',
   'text.nothere': 'Text is at the police post; shown once connected',

@@ -132,7 +132,7 @@ export const desk = {
   'desk.responder.way': '{how}答应去',
   'desk.responder.call': '拨打 {number}',
 
-  'desk.describe.seen': '帮忙的人会看到，报警结束就删除',
+  'desk.describe.seen': '帮忙的人会看到；报警结束后只有调度员能看，24 小时后删除',
   'desk.describe.save': '保存',
 
   'desk.caller.name': '报警人姓名',

@@ -9,7 +9,7 @@ export const notice = {
   'notice.keep': '保存多久',
   'notice.keep.years': '写下的内容在事情归档 {n} 年后删除。',
   'notice.keep.range': '写下的内容在事情归档 {from} 到 {to} 年后删除，看是哪类事情。',
-  'notice.keep.public': '给附近的人看的描述和照片，报警一解除就删除。',
+  'notice.keep.public': '给附近的人看的描述和照片，报警一结束就从手机、站点屏和村里的站点删除。为防按错，派出所和中心再留 24 小时，只有调度员能看，到时删除；这期间重新报警，会再发给大家。',
   'notice.rights': '您可以',
   'notice.rights.how': '查看、更正或要求删除自己的信息：请找负责单位，或到派出所。',
   'text.nothere': '文字在派出所站点，联通后显示',
