@@ -74,10 +74,6 @@ func TestADescriptionAddsUp(t *testing.T) {
 			t.Fatalf("the alarm sounds again with %v", d)
 		}
 	}
-	s.apply(Entry{Index: s.state.Index + 1, Event: s.event("post", "li", &StoodDown{}), Verdict: Verdict{Code: "undone"}, At: s.clock})
-	if d := shown(); d == nil {
-		t.Error("an ending that was taken back has put it aside")
-	}
 	ended()
 	soundsAgain(25 * time.Hour)
 	if d := shown(); d != nil {

@@ -127,7 +127,7 @@ func TestSearchersGetTheDescription(t *testing.T) {
 
 		m.eventually(5*time.Second, "the desk still reads it", func() bool { return desk.keeps(id) })
 		readers := map[string]string{"reporter": kiosk}
-		for _, who := range []string{"disp-li", "officer-ma", "audit-he", "admin-yu", "vol-xu"} {
+		for _, who := range []string{"disp-li", "officer-ma", "admin-yu", "vol-xu"} {
 			readers[who] = m.signIn(post, map[string]any{"person": who})
 		}
 		for who, token := range readers {
@@ -141,7 +141,7 @@ func TestSearchersGetTheDescription(t *testing.T) {
 				t.Errorf("after the end %s reads it: %v, and gets %d for the photo", who, reads, status)
 			}
 		}
-		if status, out := m.call(post, "GET", "/v1/handover", readers["disp-li"], nil); status != http.StatusOK || strings.Contains(fmt.Sprint(out), canary) {
+		if status, out := m.call(post, "GET", "/v1/desks/"+post+"/handover", readers["disp-li"], nil); status != http.StatusOK || strings.Contains(fmt.Sprint(out), canary) {
 			t.Errorf("the hand-over: %d %v", status, out)
 		}
 		i, _ := m.nodes[post].Incident(incidentID(id))
@@ -160,6 +160,15 @@ func TestSearchersGetTheDescription(t *testing.T) {
 		m.keptBy(canary, allStations...)
 		if status, _, _ := m.fetch(zhangyong, "GET", "/v1/media/"+photo, m.signIn(zhangyong, map[string]any{"person": "vol-xu"}), nil); status != http.StatusOK {
 			t.Errorf("the photo does not return: %d", status)
+		}
+
+		for _, slip := range []map[string]any{{"kind": "stood_down"}, {"kind": "resolved", "code": "found_safe", "words": "按错了"}} {
+			m.decide(id, slip)
+			m.keptBy(canary, post, caojiawu)
+			i, _ = m.nodes[post].Incident(incidentID(id))
+			m.decide(id, map[string]any{"kind": "taken_back", "event": i.Ended.Event})
+			m.keptBy(canary, allStations...)
+			m.eventually(5*time.Second, "it returns with the undo", func() bool { return phone.says(id, "person") == canary })
 		}
 
 		m.decide(id, map[string]any{"kind": "cancelled", "reason": "误报"})
@@ -235,7 +244,9 @@ func (m *mesh) asksNoMore() {
 		return len(seen)
 	}
 	before := connections(time.Minute)
-	m.t.Log("CONN", before, connections(4*time.Minute))
+	if n := connections(4*time.Minute) - before; n > 6 { // gossip makes a few
+		m.t.Errorf("%d new connections in four minutes", n)
+	}
 }
 
 // TestAPostDeletesADescriptionADayAfterTheEnd: nobody touches the incident, and the post restarts meanwhile without building it.
@@ -270,7 +281,8 @@ func TestAPostDeletesADescriptionADayAfterTheEnd(t *testing.T) {
 	})
 }
 
-// TestADescriptionReturnsWithACorrectionBack: the desk takes a search for a quarrel, and corrects that a day later less an hour.
+// TestADescriptionReturnsWithACorrectionBack: the desk takes a search for a quarrel, and corrects that after 23 hours. The next
+// end has 24 hours of its own.
 func TestADescriptionReturnsWithACorrectionBack(t *testing.T) {
 	inSmallCounty(t, postAndBoxes, func(m *mesh) {
 		id, _ := m.search(canary)

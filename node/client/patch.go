@@ -75,7 +75,7 @@ func patched(base json.RawMessage, steps []api.PatchStep, own json.RawMessage) (
 			return nil, fmt.Errorf("cannot %s %s", step.Op, step.Path)
 		}
 	}
-	for _, key := range []string{"waiting", "caller", "may", "numbers", "kept_description"} {
+	for _, key := range []string{"waiting", "caller", "may", "numbers", "undo", "kept_description"} {
 		delete(incident, key)
 	}
 	maps.Copy(incident, viewer)

@@ -1518,6 +1518,7 @@ export interface Shown {
    */
   in_village?: boolean;
   judgement?: ShownJudgement;
+  kept_description?: Description;
   /**
    * what the category requires before it can be resolved
    */
@@ -5366,6 +5367,7 @@ export interface IncidentDetail {
   judgement?: ShownJudgement;
   jurisdiction?: Jurisdiction;
   kept?: Kept;
+  kept_description?: Description;
   /**
    * what the category requires before it can be resolved
    */
@@ -6830,6 +6832,7 @@ export interface PatchFrame {
 export interface PatchedIncident {
   caller?: Caller;
   id: string;
+  kept_description?: Description;
   /**
    * event kinds that the viewer may add now; absent for people called to an alarm who have not taken part yet: they may answer it and add clues
    */

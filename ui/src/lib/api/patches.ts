@@ -18,7 +18,7 @@ export class Bases {
     const { patch, ...rest } = frame;
     const changed = patched(this.#incidents.get(frame.incident.id), patch);
     if (!changed) return undefined;
-    const incident = { ...(without(changed, 'waiting', 'caller', 'may', 'numbers', 'kept_description') as Shown), ...frame.incident };
+    const incident = { ...(without(changed, 'waiting', 'caller', 'may', 'numbers', 'undo', 'kept_description') as Shown), ...frame.incident };
     this.#incidents.set(incident.id, incident);
     return { ...rest, type: 'incident', incident };
   }
