@@ -154,6 +154,11 @@ func TestSearchersGetTheDescription(t *testing.T) {
 			}
 		}
 
+		m.net.SetClockError(caojiawu, 48*time.Hour) // the county's clock counts
+		time.Sleep(2 * time.Minute)
+		m.keptBy(canary, post, caojiawu)
+		m.net.SetClockError(caojiawu, 0)
+
 		m.decide(id, map[string]any{"kind": "reopened", "reason": "认错人了"})
 		m.decide(id, soundAgain)
 		m.eventually(5*time.Second, "the volunteer reads it again", func() bool { return phone.says(id, "person") == canary && !desk.keeps(id) })
@@ -249,7 +254,7 @@ func (m *mesh) asksNoMore() {
 	}
 }
 
-// TestAPostDeletesADescriptionADayAfterTheEnd: nobody touches the incident, and the post restarts meanwhile without building it.
+// TestAPostDeletesADescriptionADayAfterTheEnd: nobody touches the incident, and the post restarts meanwhile.
 // A backup of that day does not have the description.
 func TestAPostDeletesADescriptionADayAfterTheEnd(t *testing.T) {
 	inSmallCounty(t, postAndBox, func(m *mesh) {

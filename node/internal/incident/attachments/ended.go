@@ -9,14 +9,10 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/documents"
 	"hivemesh/cluster/gossip"
-	"hivemesh/cluster/wire"
 )
 
 // When an alarm ends, boxes delete its descriptions. Posts and centres keep those that they have, until the time that
 // alerts.DescriptionsKeptUntil gives. If the alarm sounds again before then, every station fetches them anew.
-
-// findKeptAfter is how long after its start a post looks for the descriptions of incidents that it has not built.
-const findKeptAfter = 5 * time.Second
 
 // taskKey names a task about an incident or an attachment, beside the one that fetches, copies or deletes it.
 func taskKey(task, of string) alerts.Hash { return sha256.Sum256([]byte(task + "/" + of)) }
@@ -114,26 +110,6 @@ func (a *Store) descriptions() map[alerts.Hash]*storedAttachment {
 		}
 	}
 	return out
-}
-
-// findKept checks the closed incidents that have a description on disk. A start does not build them, so nothing else would.
-func (a *Store) findKept(ctx context.Context) error {
-	for _, in := range a.someEvicted(-1) {
-		if ctx.Err() == context.Canceled { // a slow disk may take longer than one attempt is given
-			return nil
-		}
-		list, err := a.texts.Attachments().Of(string(in))
-		if err != nil {
-			return err
-		}
-		for _, d := range list {
-			var w alerts.Attachment
-			if wire.Tolerant.Unmarshal(d.Document, &w) == nil && w.Described != nil {
-				a.tasks.schedule(taskKey("find", string(in)), 0, func(context.Context) error { return a.checkDescriptions(in) })
-			}
-		}
-	}
-	return nil
 }
 
 // fetchAgainLater asks for a description from before an end while the alarm sounds again. It stops asking once the station that

@@ -258,7 +258,7 @@ func (a *Store) evictLocked(in alerts.IncidentID, archived bool) {
 	}
 }
 
-// someEvicted returns up to n incidents whose attachments are on disk alone, other ones each time; all if n is negative.
+// someEvicted returns up to n incidents whose attachments are on disk alone, other ones each time.
 func (a *Store) someEvicted(n int) (out []alerts.IncidentID) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

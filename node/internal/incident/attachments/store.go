@@ -137,9 +137,6 @@ func (a *Store) Load() {
 // Start begins to fetch, copy and delete in the background, until Close.
 func (a *Store) Start() {
 	a.photos.start()
-	if a.self.Kind.Trusted() {
-		a.tasks.schedule(taskKey("find", ""), findKeptAfter, a.findKept)
-	}
 	a.tasks.start()
 	ctx, stop := context.WithCancel(context.Background())
 	a.keepStop = stop
