@@ -121,7 +121,8 @@ func (s *story) unfilled(in alerts.IncidentID) *alerts.Incident {
 func (s *story) agrees(in alerts.IncidentID) error {
 	i, r := s.unfilled(in), s.county.Rules()
 	got := s.Fill(i)
-	if want := r.WithAttachments(i, s.finder(append(slices.Clip(i.MergedIncidents), i)...)); !reflect.DeepEqual(got, want) {
+	source := alerts.AttachmentSource{Find: s.finder(append(slices.Clip(i.MergedIncidents), i)...), Keeps: s.self.Kind.Trusted()}
+	if want := r.WithAttachmentsFrom(i, source); !reflect.DeepEqual(got, want) {
 		return fmt.Errorf("filled at once (-), step by step (+):\n%s", cmp.Diff(want, got, cmp.Exporter(func(reflect.Type) bool { return true })))
 	}
 	refs := map[alerts.Hash]attachmentRef{}
@@ -141,7 +142,9 @@ func (s *story) agrees(in alerts.IncidentID) error {
 		}
 	}
 	for h, ref := range refs {
-		if s.Find(h) == nil && !s.expired(got, h) && s.mayHold(s.self.Station, got, ref) && !s.tasks.has(h) {
+		aside := ref.kind == alerts.KindDescribed && s.descriptionsAside(got)
+		wanted := s.Find(h) == nil && !s.expired(got, h) && s.mayHold(s.self.Station, got, ref) && !aside
+		if wanted && !s.tasks.has(h) && !s.tasks.has(taskKey("again", h.String())) {
 			return fmt.Errorf("%s is not asked for", h.Short())
 		}
 	}
