@@ -16,6 +16,8 @@ type ShownNext struct {
 	Undoing bool        `json:"undoing,omitempty" doc:"something was taken back, and no post or centre has opened or cancelled the incident upon that yet"`
 
 	Numbers map[IncidentID]Caller `json:"numbers,omitempty" doc:"by report: how to ring the reporters who agreed to be rung by whoever has it in hand"`
+
+	KeptDescription *Description `json:"kept_description,omitempty" doc:"the description of an alarm that has ended, for 24 hours; for dispatchers at posts and centres"`
 }
 
 // Waiting is the next step that a closed incident waits for.
@@ -53,6 +55,7 @@ func (r *Rules) Next(who Subject, i *Incident) ShownNext {
 	}
 	n.Undo, n.Undoing = Undoable(r, who, i), DueReversal(i) != nil
 	n.Waiting, n.Numbers = r.waiting(i, who.Person, by, n.May), r.numbersFor(who, i)
+	n.KeptDescription = keptDescription(r, who, i)
 	if here := who.Bounds.Within(who.Roles, i.Raised.Place); hasAnyRole(here, dispatchRoles) || hasAnyRole(here, callerRoles) || r.ringsBack(who, i) {
 		n.Caller = i.Caller
 	}
