@@ -40,7 +40,7 @@ func (c *Chase) shown(full, searcher bool) *ShownChase {
 	}
 	s := &ShownChase{
 		From: c.From.At, Event: c.From.Event, Raise: c.From.Raise, At: Stamp(c.From.Time), Radius: c.Radius(c.From.Time), Speed: c.Speed, Travel: c.Travel,
-		Witnessed: c.witnessed, Way: c.way, Struck: c.struck,
+		TravelKnown: c.TravelKnown, Witnessed: c.witnessed, Way: c.way, Struck: c.struck,
 	}
 	if c.From.fromReport() {
 		s.Heading, s.HeadStart = c.From.Heading, int(goneBeforeReport.Minutes())
@@ -51,7 +51,7 @@ func (c *Chase) shown(full, searcher bool) *ShownChase {
 	if !full {
 		return s
 	}
-	s.TravelKnown, s.Heading, s.Towards = c.TravelKnown, c.From.Heading, c.From.Towards
+	s.Heading, s.Towards = c.From.Heading, c.From.Towards
 	for k := range c.Sightings {
 		if m := &c.Sightings[k]; !m.Raise && !m.Last {
 			s.Sightings = slices.Grow(s.Sightings, len(c.Sightings)-k)

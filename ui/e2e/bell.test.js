@@ -188,7 +188,7 @@ test("a text's link opens its alarm on her phone, and nothing in another browser
   await press(xu, '知道了');
   await xu.goto('about:blank');
   await xu.goto(link);
-  await xu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
+  await xu.getByRole('main', { name: /着火了/ }).getByText('报警已结束').waitFor();
   await xu.goto(county.at('hancun-post', '/patrol#00000000'));
   await xu.getByText('看不到 0000 0000 这件事：可能已经结束').waitFor();
   await look(xu, 'link-unseen');
@@ -281,10 +281,10 @@ test('somebody who is still at the scene can call for support after the alarm ha
 
   await me.post(events, { kind: 'on_scene' });
   await office.post(events, { kind: 'stood_down', reason: '火已扑灭' });
-  await press(liu.getByRole('dialog', { name: '报警已解除' }), '知道了');
+  await press(liu.getByRole('dialog', { name: '报警已结束' }), '知道了');
   await support.waitFor();
   await liu.reload();
-  await liu.getByRole('main', { name: /着火了/ }).getByText('报警已解除').waitFor();
+  await liu.getByRole('main', { name: /着火了/ }).getByText('报警已结束').waitFor();
   await shot(liu, 'after-alarm');
   await press(liu, '办完了');
   await liu.getByRole('button', { name: '办完了' }).waitFor({ state: 'detached' });

@@ -130,7 +130,7 @@ test('words and voice reach a volunteer once, and answers reach the leader', { t
   const wang = await at('hancun-post', '/patrol?person=officer-wang', handset);
   const lin = await at('caojiawu-works', '/patrol?person=vol-lin', handset);
   await tell('officer-wang', { kind: 'led', person: 'officer-wang' });
-  await wang.getByRole('button', { name: /走失人员.*已签收/ }).click();
+  await wang.getByRole('button', { name: /走失人员.*答应去/ }).click();
   await lin.getByRole('button', { name: /走失人员.*答应去/ }).waitFor();
   await press(wang, '知道了'); // that he leads
   await (await address(wang, '只对民警')).getByPlaceholder('志愿者看不到').waitFor();

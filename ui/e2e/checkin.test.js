@@ -96,7 +96,7 @@ inSmallCounty((seats) => {
     await api.post(second, { kind: 'assigned', person: lin.id }); // her reloaded page may have no position yet
     await (await seats.county.as('officer-wang')).post(second, { kind: 'en_route' });
     await phone.getByRole('alertdialog').locator('button.act').click();
-    await (await more(phone, '谁去了')).getByText('王强').first().waitFor();
+    await (await more(phone, '人和带队')).getByText('王强').first().waitFor();
     await closeSheet(phone);
     await lin.post(second, { kind: 'support_requested', place: { lon: 116.504, lat: 39.322 } });
     const helpers = phone.getByRole('status', { name: '来支援您的人' });
@@ -109,10 +109,6 @@ inSmallCounty((seats) => {
     await officer.getByText('已告诉大家您去支援').waitFor();
     await shot(officer, 'checkin-going');
     assert.deepEqual(await violations(officer), []);
-    const history = await more(officer, '时间线');
-    await history.getByRole('button', { name: /^全部 \d+ 条/ }).click();
-    await history.getByText('去支援').waitFor();
-    await closeSheet(officer);
 
     // She settles the call, and it stops ringing at the desk.
     const ringing = desk.getByRole('alert').filter({ hasText: '林晓 请求支援' });

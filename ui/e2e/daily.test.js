@@ -100,15 +100,14 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
 
     // One form closes it, without the desk.
     await shot(worker, 'patrol-sent');
-    await worker.getByRole('button', { name: '办好了' }).click();
+    await worker.getByRole('button', { name: '结束', exact: true }).click();
     await sheet.getByRole('button', { name: '已走访' }).click();
     await sheet.getByText('请先写一句').waitFor();
     await sheet.getByLabel(/必填/).fill('老人身体尚好，缺降压药');
     await shot(worker, 'patrol-work');
     await sheet.getByRole('button', { name: '已走访' }).click();
-    await worker.getByText('马上报：已走访').waitFor();
-    assert.equal(await worker.getByRole('button', { name: /办不了|去不了|办好了/ }).count(), 0);
-    await worker.getByText('已经办好了').waitFor();
+    await worker.getByRole('main').getByText('已结束', { exact: true }).waitFor();
+    assert.equal(await worker.getByRole('button', { name: /办不了|去不了|结束/ }).count(), 0);
     await queue(desk).getByRole('button', { name: /入村走访/ }).waitFor({ state: 'detached' });
     await lookUp();
     await kiosk.getByText('办得怎么样？').waitFor();
@@ -161,10 +160,10 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
     await shot(desk, 'dispatch-merge');
     await desk.keyboard.press('Enter');
 
-    const notice = volunteer.getByRole('dialog', { name: /继续找/ });
+    const notice = volunteer.getByRole('dialog', { name: /同一件事/ });
     await notice.waitFor();
     await shot(volunteer, 'patrol-merged');
-    await notice.getByRole('button', { name: '接着找' }).click();
+    await notice.getByRole('button', { name: '继续' }).click();
     await volunteer.getByRole('heading', { name: /疑似拐骗/ }).waitFor();
     await volunteer.getByRole('button', { name: /^(我去|出发)$/ }).waitFor();
 

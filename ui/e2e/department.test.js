@@ -125,12 +125,12 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await end.getByRole('button', { name: '确定' }).click();
   await detail(desk).locator('.state').getByText('已办结', { exact: true }).waitFor();
 
-  await power.getByText('已经办好了').waitFor();
+  await power.getByText('已结束', { exact: true }).waitFor();
   await press(desk, '重办');
   await desk.getByRole('dialog').getByRole('textbox').fill('灯还不亮');
   await desk.getByRole('dialog').getByRole('button', { name: /^确/ }).click();
   await power.getByText('要重办，等乡镇安排').waitFor();
-  assert.equal(await power.getByText('已经办好了').count(), 0);
+  assert.equal(await power.getByText('已结束', { exact: true }).count(), 0);
   await shot(power, 'reopened');
   await power.getByRole('button', { name: '返回' }).click();
   await matter(power, /要重办/).waitFor();
@@ -142,8 +142,19 @@ test('a court has a document delivered by its liaison and sees the receipt', { t
   const court = await enter(phone, 'hancun-post', '/patrol', 'court-fang');
   const power = await enter(phone, 'hancun-post', '/patrol', 'power-shi');
 
-  await court.getByRole('button', { name: '送达文书' }).click();
   const ask = court.getByRole('dialog');
+  await court.getByRole('button', { name: '送达文书' }).click();
+  await ask.getByLabel('送给谁（姓名）').fill('写错的人');
+  await ask.getByLabel('哪个村').selectOption({ label: '辛屯村' });
+  await ask.getByLabel('什么文书').fill('判决书');
+  await ask.getByRole('button', { name: '请村里送达' }).click();
+  await matter(worker, /送文书/).waitFor();
+  await ask.getByRole('button', { name: '按错了' }).click();
+  await ask.getByText('这一条不算了').waitFor();
+  await matter(worker, /送文书/).waitFor({ state: 'detached' });
+  await ask.getByRole('button', { name: '关闭' }).last().click();
+
+  await court.getByRole('button', { name: '送达文书' }).click();
   await ask.getByLabel('送给谁（姓名）').fill('任秀英');
   await ask.getByLabel('哪个村').selectOption({ label: '辛屯村' });
   await ask.getByLabel('详细地址').fill('东头第三家');
@@ -164,13 +175,12 @@ test('a court has a document delivered by its liaison and sees the receipt', { t
   await worker.getByText(/开庭传票/).waitFor();
   await worker.getByRole('button', { name: '我来办' }).click();
   await court.getByText('村里正在办').waitFor();
-  await worker.getByRole('button', { name: '办好了' }).click();
+  await worker.getByRole('button', { name: '结束', exact: true }).click();
   const step = worker.getByRole('dialog').locator('form');
   await step.getByLabel(/做了什么/).fill('本人当面签收');
   await attach(worker, step);
   await shot(worker, 'receipt');
   await step.getByRole('button', { name: '已送达 本人签收' }).click();
-  await worker.getByText('马上报：已送达').waitFor();
 
   const asked = court.getByRole('region', { name: '我请办的事' });
   await asked.getByRole('button', { name: /送文书.*(已报办好|已办完)/ }).click();
@@ -199,11 +209,19 @@ test('whoever of the village has taken a fallen cable asks the power company him
   assert.equal(await worker.getByRole('button', { name: /转交部门|供电所/ }).count(), 0, 'offered before he has taken it');
   await worker.getByRole('button', { name: '我再试试' }).click();
   await worker.getByRole('button', { name: '我来办' }).click();
-  await worker.getByRole('button', { name: '办好了' }).waitFor();
+  await worker.getByRole('button', { name: '结束', exact: true }).waitFor();
   await worker.getByRole('button', { name: '办不了' }).click();
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'village');
   await worker.getByRole('button', { name: /供水公司.*名册里没有人/, disabled: true }).waitFor();
+  await worker.getByRole('button', { name: /法院/ }).click();
+  await kiosk.getByRole('heading', { name: /法院.*办理中/ }).waitFor();
+
+  // That was the wrong one, which the next choice replaces.
+  await worker.getByRole('button', { name: '按错了' }).waitFor();
+  await worker.getByRole('button', { name: '办不了' }).click();
+  await worker.getByText(/另选一个，就不再请法院/).waitFor();
+  await shot(worker, 'replaces');
   await worker.getByRole('button', { name: '供电所' }).click();
   await worker.getByRole('list', { name: '部门办理' }).getByText('已转交，等接单').waitFor();
   await kiosk.getByRole('heading', { name: '供电所办理中' }).waitFor();

@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { violations } from './axe.js';
+import { countControls } from './controls.js';
 import { fromHeader, queue, select } from './desk.js';
 import { matter } from './firstpage.js';
 import { assertFrame } from './inview.js';
 import { messagesOf } from './messages.js';
-import { tab } from './phone.js';
+import { moreMenu, tab } from './phone.js';
 import { inSmallCounty, narrow, onDuty, wide, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 import { description, order, places, WorstMinute } from './worst.js';
@@ -100,7 +101,7 @@ inSmallCounty((seats) => {
     const xu = await phoneOf('vol-xu');
     await matter(xu, /疑似拐骗/).click();
     const map = xu.getByRole('region', { name: /地图/ });
-    const needed = [xu.getByText(order), button(xu, '收到'), xu.getByText(description), xu.getByText(/^最后看到.*往南/), xu.getByText('您在找 2 号片'), button(xu, '找完了，没有'), button(xu, '看到了')];
+    const needed = [xu.getByText(order), button(xu, '收到'), xu.getByText(description), xu.getByText(/^最后看到.*电动三轮.*往南/), xu.getByText('您在找 2 号片'), button(xu, '找完了，没有'), button(xu, '看到了')];
     await assertPhone(xu, 'searcher', needed, { roomy: [map, button(xu, /分钟内报平安/)], tight: [button(xu, '看地图')] });
 
     const support = await button(xu, /^需要支援/).boundingBox();
@@ -166,14 +167,14 @@ inSmallCounty((seats) => {
     await button(he, '我找这一片').click();
     await desk.getByRole('button', { name: '6 号片 何春生在找' }).waitFor();
 
-    // Police have tabs, and share their view of the incident with the desk.
+    // Police share their view of the incident with the desk.
     await worst.act('aux-chen', { kind: 'accepted' });
     const chen = await seats.phone('aux-chen', { viewport: largeText });
     await chen.getByRole('alertdialog').getByRole('button', { name: '收到' }).click();
     await desk.getByRole('button', { name: /^4 号片/ }).click();
     await desk.getByRole('button', { name: '交给谁' }).click();
     await desk.getByRole('dialog').getByRole('button', { name: '交给 陈亮' }).click();
-    await assertFrame(chen, 'phone', [chen.getByText('请您找 4 号片'), chen.getByText('点名请您'), button(chen, '我找这一片')]);
+    await assertFrame(chen, 'phone', [chen.getByText('请您找 4 号片'), chen.getByText('点名请您'), button(chen, '我找这一片'), button(chen, '找到了')]);
     await shot(chen, 'given-police');
     for (const page of [he, wang, chen, desk]) await page.context().close();
   });
@@ -241,5 +242,65 @@ inSmallCounty((seats) => {
     const desk = await seats.desk();
     await select(desk, /交通事故/);
     await assertFrame(desk, 'desk', [desk.getByText('辛屯村西头，有没有人受伤：有')]);
+    for (const page of [lin, kiosk, desk]) await page.context().close();
+  });
+
+  test('an officer who goes has at most 7 controls, and 5 behind 更多', async () => {
+    const [li, zhou] = [await seats.county.as('disp-li'), await seats.county.as('grid-zhou')];
+    const raise = async (category, more) => (await li.post('/v1/alerts', { category, place: xinzhuang, source: 'phone', ...more })).incident;
+    const act = (who, id, event) => who.post(`/v1/incidents/${id}/events`, event);
+    for (const { id } of (await li.get('/v1/incidents?open=true')).incidents) await act(li, id, { kind: 'cancelled', reason: '误报' });
+    const wang = await seats.phone('officer-wang', { at: { lon: 116.51, lat: 39.32 } });
+    await wang.getByRole('button', { name: '使用设备定位' }).click();
+
+    for (const [category, own] of [['fire', ['导航']], ['missing', ['找到了', '看到了']]]) {
+      const id = await raise(category, { answers: category === 'missing' ? { person: '八十岁老汉，黑棉帽' } : {} });
+      await act(zhou, id, { kind: 'accepted' });
+      await wang.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
+      for (const [step, next] of [['出发', '到了'], ['到了', '办完了']]) {
+        await button(wang, step).click();
+        await button(wang, next).waitFor();
+        await wang.reload(); // ends the seconds in which the step has 按错了
+        await wang.getByRole('heading', { level: 1 }).click();
+        for (const [viewport, link] of [[{ width: 260, height: 563 }, '看地图'], [narrow.viewport, '消息']]) {
+          await wang.setViewportSize(viewport);
+          await assertFrame(wang, 'phone', [next, ...own, /^需要支援/].map((name) => button(wang, name)).concat(button(wang, link).or(button(wang, '消息'))));
+          await shot(wang, `officer-${category}-${next}`);
+          assert.ok((await countControls(wang.getByRole('main'))) <= 7, `${category} before ${next}: ${await wang.getByRole('main').innerText()}`);
+        }
+        const menu = await moreMenu(wang);
+        assert.ok((await countControls(menu)) <= 5, `${category} before ${next}: ${await menu.innerText()}`);
+        await button(wang, '导航').waitFor();
+        console.log('COUNT', category, next, await countControls(wang.getByRole('main')), await countControls(menu), await menu.innerText());
+        await button(wang, '人和带队').click();
+        await wang.getByRole('dialog').getByText('周敏').first().waitFor();
+        await shot(wang, `officer-${category}-people`);
+        await wang.keyboard.press('Escape');
+      }
+      await act(li, id, { kind: 'cancelled', reason: '误报' });
+      await wang.getByRole('dialog').getByRole('button', { name: '知道了' }).click();
+    }
+
+    // Who only looks at a report is taken along when it is merged. The ends of alarms that he never answered share one bar.
+    const lin = await seats.phone('vol-lin', { at: xinzhuang });
+    const second = await raise('fire', { place: { ...xinzhuang, words: '小学后面' } });
+    await lin.getByRole('alertdialog').getByRole('button', { name: '先看看' }).click();
+    const first = await raise('fire', { place: { ...xinzhuang, words: '打谷场' } });
+    await lin.getByRole('alertdialog').getByText(/打谷场/).first().waitFor();
+    await lin.getByRole('alertdialog').getByRole('button', { name: '先看看' }).click();
+    await button(lin, '返回').click();
+    await matter(lin, /小学后面/).click();
+    await act(li, second, { kind: 'merged', into: first });
+    await lin.getByRole('main').getByText(/打谷场/).waitFor();
+    await button(lin, '我去').waitFor();
+    const ill = await raise('emergency');
+    await wang.getByRole('button', { name: /还有 1 件急事/ }).waitFor();
+    for (const id of [first, ill]) await act(li, id, { kind: 'cancelled', reason: '误报' });
+    await wang.getByRole('alertdialog').waitFor({ state: 'detached' });
+    await wang.getByRole('alert').getByText(/不用处理/).waitFor();
+    assert.equal(await wang.getByRole('dialog').count(), 0);
+    await shot(wang, 'unanswered');
+    await wang.getByRole('button', { name: '知道了' }).click();
+    assert.equal(await wang.getByRole('button', { name: '知道了' }).count(), 0);
   });
 });

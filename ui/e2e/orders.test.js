@@ -57,7 +57,7 @@ inSmallCounty((seats) => {
     await send(far);
     await alarm(phone, /火/).getByText('派您去').waitFor();
     await callOff(far);
-    await phone.getByRole('dialog', { name: /已撤销/ }).waitFor();
+    await phone.getByRole('dialog', { name: /不用处理/ }).waitFor();
     assert.equal(await alarm(phone, /火/).count(), 0);
   });
 

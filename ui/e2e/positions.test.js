@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { test } from 'node:test';
 import { violations } from './axe.js';
 import { pressUnderName, showMap } from './firstpage.js';
-import { closeSheet, more } from './phone.js';
+import { closeSheet } from './phone.js';
 import { inSmallCounty, narrow, onDuty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
 
@@ -63,7 +63,8 @@ inSmallCounty((seats) => {
       await chip.getByText(new RegExp(`(?<!\\d)${n} 分钟`)).waitFor();
     };
     await minutes('步行', '3[34]');
-    await press(await more(phone, '导航'), '骑车去');
+    await press(phone, '导航');
+    await press(phone, '骑车去');
     await closeSheet(phone);
     await minutes('骑车', '7');
     await shot(phone, 'positions-travel');

@@ -170,7 +170,7 @@ test('notes reach dispatchers and never the public side; the end reaches all who
   const decision = dispatch.page.getByRole('dialog');
   await decision.getByRole('textbox').fill('人已找到');
   await decision.getByRole('button', { name: '确定' }).click();
-  await volunteer.page.getByRole('dialog', { name: '报警已解除' }).waitFor();
+  await volunteer.page.getByRole('alert').getByText('报警已结束').waitFor();
   await neighbour.page.getByRole('alertdialog').waitFor({ state: 'detached' });
   await kiosk.page.getByText('报警已解除').waitFor();
   await shot(volunteer.page, 'patrol-stood-down');

@@ -121,7 +121,7 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   await press(lin.getByRole('dialog'), '发送');
   await lin.getByText('民警和调度台会看到').waitFor();
   await alarm(xu, /走失人员/).getByText('志愿者').waitFor();
-  await alarm(xu, /走失人员/).getByText('还需 2 人').waitFor();
+  await alarm(xu, /走失人员/).getByText('还缺 2 人').waitFor();
   await shot(lin, 'searching');
   const seen = await call('hancun-post', 'disp-li', `/v1/incidents/${first}`);
   assert.deepEqual(seen.timeline.filter((l) => l.kind === 'clue').map((l) => l.body.seen), [false]);
@@ -132,11 +132,11 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   await xu.getByRole('button', { name: /还有 1 件急事/ }).waitFor();
   const then = await Promise.all([lin, xu].map(tones));
   await decide(first, { kind: 'merged', into: second });
-  const merged = lin.getByRole('dialog', { name: /继续找/ });
+  const merged = lin.getByRole('dialog', { name: /同一件事/ });
   await merged.waitFor();
   assert.doesNotMatch(await merged.textContent(), /停止|停下|解除/);
   await shot(lin, 'merged');
-  await press(merged, '接着找');
+  await press(merged, '继续');
   await lin.getByRole('button', { name: '办完了' }).waitFor();
   await lin.getByText('小学门口', { exact: false }).first().waitFor();
   await xu.getByRole('button', { name: /还有 1 件急事/ }).waitFor({ state: 'detached' });
@@ -152,11 +152,12 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   // The end reaches all three with its reason, and removes the buttons and the description.
   for (const page of [lin, sun]) assert.match(await page.locator('body').textContent(), /82 岁奶奶/);
   await decide(second, { kind: 'resolved', code: 'found_safe', words: '在亲戚家，平安' });
-  for (const page of [lin, xu, sun]) await page.getByRole('dialog', { name: '人找到了' }).waitFor();
+  for (const page of [lin, sun]) await page.getByRole('dialog', { name: '人找到了' }).waitFor();
+  await xu.getByRole('alert').getByText('人找到了').waitFor(); // she never answered
   await shot(sun, 'ended');
   for (const page of [lin, xu, sun]) {
     for (const name of ['我去', '出发', '到了', '办完了']) assert.equal(await page.getByRole('button', { name, exact: true }).count(), 0, name);
-    await press(page.getByRole('dialog'), '知道了');
+    await press(page, '知道了');
     assert.doesNotMatch(await page.locator('body').textContent(), /82 岁奶奶/);
     assert.doesNotMatch(await kept(page), /82 岁奶奶/);
   }
@@ -217,7 +218,7 @@ test('a call for support shows who is coming, and input survives Escape and a re
   await wang.getByRole('button', { name: '发送线索' }).click();
   await wang.getByText('民警和调度台会看到').waitFor();
   await decide(incident, { kind: 'stood_down', reason: '不用找了' });
-  await wang.getByRole('dialog', { name: '报警已解除' }).waitFor();
+  await wang.getByRole('dialog', { name: '报警已结束' }).waitFor();
   await leave(wang);
   assert.deepEqual(strangers, []);
 });

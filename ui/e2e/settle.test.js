@@ -12,7 +12,6 @@ import { OwnCounty } from './own.js';
 import { closeSheet, more } from './phone.js';
 import { onDuty as onWatch } from './seats.js';
 import { shot } from './shots.js';
-import { holdTimers, undoFor } from './timers.js';
 import { touches } from './touches.js';
 import { until } from './until.js';
 
@@ -104,9 +103,9 @@ test('a resident reports a leak, and the grid worker settles it alone', { timeou
     await press(worker, '我来办');
     await button(worker, /^说和了/).waitFor();
     await look(worker, 'quarrel');
-    assert.equal(await worker.getByText(/未核实|办结前还/).count(), 0);
+    assert.equal(await worker.getByText(/未核实|结束前还/).count(), 0);
     await button(worker, /^说和了/).click();
-    await worker.getByText('已经办好了').waitFor();
+    await worker.getByText('已结束', { exact: true }).waitFor();
   });
   const leak = await until(async () => (await li.get('/v1/incidents?category=dispute')).incidents.find((i) => i.status === 'resolved'));
   assert.deepEqual([leak.status, leak.claimed, leak.steps.map((s) => s.step), leak.handlers.length], ['resolved', 'agreed', ['hear'], 1]);
@@ -128,7 +127,7 @@ test('what the desk takes by telephone reaches the village, which settles it at 
   assert.equal(await button(worker, /^请调解员/).count(), 0, 'the county has no mediator yet');
   await press(worker, '我再试试');
   await button(worker, /^说和了/).click();
-  await worker.getByText('已经办好了').waitFor();
+  await worker.getByText('已结束', { exact: true }).waitFor();
   await back(worker);
 });
 
@@ -139,7 +138,7 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await matter(worker, /多种了一垄/).click();
   await press(worker, '我来办');
   await worker.getByText(/“调解成功”要先“签订调解协议”/).waitFor();
-  await more(worker, '别的结果');
+  await more(worker, '结束');
   await button(worker, /^当事人撤回/).waitFor();
   assert.equal(await button(worker, /^(说和了|调解成功)/).count(), 0, 'an outcome that she cannot complete');
   await look(worker, 'outcomes');
@@ -164,15 +163,30 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await more(song, '记进展');
   await song.getByLabel(/做了什么/).fill('秋收后退回一垄');
   await press(song, '记下');
-  const release = await holdTimers(song, undoFor);
+
+  // He takes his outcome back after the post has closed the matter, and after a reload.
   await press(song, '说和了');
-  await button(song, /^撤回/).click();
-  await release();
+  await song.getByText('已结束', { exact: true }).waitFor();
+  await back(song);
+  await song.reload();
+  await onWatch(song);
+  await song.getByRole('region', { name: '刚结束的' }).getByRole('button', { name: /多种了一垄/ }).click();
+  await button(song, '按错了').waitFor();
+  await look(song, 'ended');
+  await press(song, '按错了');
   await button(song, '说和了').waitFor();
+  assert.equal(await song.getByText(/重办/).count(), 0);
+
+  // After a mediation that failed, no outcome is proposed.
+  for (const [result, next] of [['调解不成', '结束'], ['达成协议', '说和了']]) {
+    await more(song, '记进展');
+    await song.getByLabel('哪一步').selectOption({ label: '组织调解' });
+    await song.getByLabel(result).check();
+    await press(song, '记下');
+    await button(song, next).waitFor();
+  }
   await press(worker, '说和了');
-  await song.getByText('已经办好了').waitFor();
-  const settled = (await li.get('/v1/incidents?category=dispute')).incidents.find((i) => i.note?.includes('一垄'));
-  assert.equal(settled.timeline.filter((l) => l.kind === 'feedback').length, 1, 'what was undone was sent');
+  await song.getByText('已结束', { exact: true }).waitFor();
   await back(worker);
   await song.context().close();
 });
@@ -242,12 +256,12 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
     assert.equal(await power.getByText('不要自行拆修').count(), 0);
     await press(power, '接单');
     await power.getByLabel('已修复').check();
-    await power.getByText('答复后，这件事就按“已修复”自动办结').waitFor();
+    await power.getByText('答复后，这件事就按“已修复”自动结束').waitFor();
     await power.getByLabel('做了什么').fill('换了灯泡');
     await look(power, 'department');
     await press(power, '答复');
   });
-  await power.getByText('已经办好了').waitFor();
+  await power.getByText('已结束', { exact: true }).waitFor();
 
   const shi = await county.as('power-shi');
   /** She takes a matter and refers it; the power company replies. */
@@ -277,8 +291,8 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
     await matter(worker, /部门已答复/).click();
     await worker.getByRole('list', { name: '部门办理' }).getByText('换了熔断器').waitFor();
     await look(worker, 'answer');
-    await press(worker, '已修复，办结');
-    await worker.getByText('已经办好了').waitFor();
+    await press(worker, '已修复，结束');
+    await worker.getByText('已结束', { exact: true }).waitFor();
   });
   await back(worker);
 
@@ -294,12 +308,22 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   await worker.getByText('是村里自己装的灯').waitFor();
   await county.kill(post);
   await county.kill('xinzhuang');
-  await press(worker, '办好了');
+  await worker.context().setOffline(true);
+  await press(worker, '结束');
   await worker.getByLabel(/做了什么/).fill('村里电工换了灯');
   await press(worker, '已修复');
-  await worker.getByText(/连上后自动办结/).waitFor();
+
+  // What cannot have left the phone is dropped, and its words come back.
+  await worker.getByText('已修复：等着发出').waitFor();
+  await press(worker, '按错了');
+  await press(worker, '结束');
+  assert.equal(await worker.getByLabel(/做了什么/).inputValue(), '村里电工换了灯');
+  await worker.context().setOffline(false);
+  await press(worker, '已修复');
+  await worker.getByText(/连上后自动结束/).waitFor();
   await look(worker, 'cut');
   await county.begin(post);
   await county.begin('xinzhuang');
   await until(async () => (await li.get(`/v1/incidents/${id}`)).status === 'resolved');
+  assert.equal((await li.get(`/v1/incidents/${id}`)).timeline.filter((l) => l.kind === 'feedback').length, 1, 'what was dropped was sent');
 });

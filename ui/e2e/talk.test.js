@@ -201,7 +201,7 @@ test('somebody of the errands group, who hears no alarm, runs an errand', { time
     await card(qiao).getByText('西街3号').waitFor();
     await headline(gao, '民事服务组接了');
     await look(qiao, 'errand-taken');
-    await button(qiao, '办好了').click();
+    await button(qiao, '结束').click();
     await button(qiao, /^已办好/).click();
   });
   await headline(gao, '办完了：已办好');

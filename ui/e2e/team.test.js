@@ -46,14 +46,14 @@ const sectorOf = (person) => until(async () => (await team()).sectors.find((s) =
 const button = (where, name) => where.getByRole('button', { name, exact: true });
 const press = (where, name) => button(where, name).click();
 const told = (page, words) => page.getByRole('alert').filter({ hasText: words });
-const lead = (page) => more(page, '带队和集合点');
+const lead = (page) => more(page, '人和带队');
 const tones = (page) => page.evaluate(() => Number(document.documentElement.dataset.tones ?? 0));
 
 /** Waits until a phone names the leader. */
 async function ledBy(page, name) {
   const sheet = await lead(page);
-  await sheet.getByText(name).waitFor();
-  return sheet;
+  await sheet.getByRole('region', { name: '带队和集合点' }).getByText(name).waitFor();
+  return sheet.getByRole('region', { name: '带队和集合点' });
 }
 
 /** Waits until the leader's list of sectors has a text. */
@@ -231,7 +231,7 @@ test('a report can be undone, and a sector given back', async () => {
   const release = await holdTimers(lin, undoFor);
   await press(lin, '找完了，没有');
   await listed(/找完 1 片/);
-  await lin.getByRole('button', { name: /^撤回/ }).click();
+  await lin.getByRole('button', { name: /^按错了/ }).click();
   await release();
   await listed(/找完 0 片/);
   assert.equal((await sectorOf('vol-lin')).id, first.id);

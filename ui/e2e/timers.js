@@ -1,6 +1,6 @@
 // What a page shows for a few seconds can be gone before a busy machine has taken the test's next step.
 
-/** How long a phone offers 撤回, in ms. */
+/** How long a phone offers 按错了 for a step, in ms. */
 export const undoFor = 5_000;
 
 /**

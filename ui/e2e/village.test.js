@@ -60,10 +60,10 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await worker.getByRole('button', { name: /^说和了/ }).waitFor();
   await more(worker, '记进展');
   await worker.getByRole('button', { name: '记下', exact: true }).click(); // heard both sides is the first step
-  await more(worker, '别的结果');
+  await more(worker, '结束');
   await worker.getByLabel(/做了什么/).fill('关了阀门，两家说好一起修');
   await worker.getByRole('button', { name: '当事人撤回' }).click();
-  await worker.getByText('已经办好了').waitFor();
+  await worker.getByText('已结束', { exact: true }).waitFor();
   assert.deepEqual(await violations(worker), []);
   await shot(worker, 'settled');
 
@@ -140,10 +140,10 @@ test('a quarrel is withdrawn before the grid worker, who then reports a lamp', {
   await shot(worker, 'visit');
   await worker.getByRole('button', { name: '我去' }).click();
   await worker.getByRole('button', { name: '办不了' }).waitFor();
-  await worker.getByRole('button', { name: '办好了' }).click();
+  await worker.getByRole('button', { name: '结束', exact: true }).click();
   await worker.getByLabel(/必填/).fill('三户老人都好');
   await worker.getByRole('button', { name: '已走访' }).click();
-  await worker.getByRole('main').getByText('已经办好了').waitFor();
+  await worker.getByRole('main').getByText('已结束', { exact: true }).waitFor();
   await shot(worker, 'visited');
   assert.deepEqual([strangers, failures], [[], []]);
 });

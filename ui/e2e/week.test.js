@@ -6,7 +6,6 @@ import { detail, press as decide } from './desk.js';
 import { beginReport, matter } from './firstpage.js';
 import { choose } from './front.js';
 import { shot } from './shots.js';
-import { holdTimers, undoFor } from './timers.js';
 import { touches } from './touches.js';
 import { post, Township } from './township.js';
 
@@ -43,12 +42,10 @@ test('Monday: she settles a quarrel on her round, and hands up one that came to 
     await beginReport(wu, '记一件事', '吵架');
     await press(wu, '没有');
     await look(wu, 'own-quarrel');
-    const release = await holdTimers(wu, undoFor);
     await press(wu, '已经说和了');
-    await button(wu, /^撤回/).waitFor();
-    await look(wu, 'own-quarrel-held');
-    await release();
-    await wu.getByText('记下了，已办结').waitFor();
+    await wu.getByText('记下了，已结束').waitFor();
+    await button(wu, '按错了').waitFor();
+    await look(wu, 'own-quarrel-ended');
   });
   await press(wu, '关闭');
 
@@ -77,8 +74,8 @@ test('Tuesday: the old man’s bank card goes to his grid worker', long, async (
   await shot(old, 'card-receipt');
   await touches(wu, 'Take and finish a service', async () => {
     await asked(wu, /银行卡锁了/).click();
-    await press(wu, '我来办', '办好了', /^已办理/);
-    await wu.getByText('已经办好了').waitFor();
+    await press(wu, '我来办', '结束', /^已办理/);
+    await wu.getByText('已结束', { exact: true }).waitFor();
   });
   await back(wu);
   await press(old, '满意');
@@ -96,7 +93,7 @@ test('Wednesday: a lamp in the second grid is asked of its own worker, and the r
   assert.equal(await asked(zhou, /路灯/).count(), 0);
 
   await asked(ma, /路灯/).click();
-  await press(ma, '我来办', '办好了');
+  await press(ma, '我来办', '结束');
   await ma.getByRole('dialog').getByRole('textbox').fill('换了灯泡');
   await press(ma, /^已修复/);
   await press(ren, '不满意');
@@ -112,12 +109,10 @@ test('Wednesday: a lamp in the second grid is asked of its own worker, and the r
   await matter(ma, /要重办/).waitFor();
   await press(desk, /^派网格员 马兰/);
   await ma.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
-  await press(ma, '办好了');
+  await press(ma, '结束');
   await ma.getByRole('dialog').getByRole('textbox').fill('换了线');
-  await holdTimers(ma, undoFor);
   await press(ma, /^已修复/);
-  await button(ma, /^撤回/).first().waitFor();
-  await ma.reload(); // while the phone still holds the outcome
+  await button(ma, '按错了').waitFor();
   await detail(desk).getByText(/换了线/).first().waitFor();
   await shot(ma, 'redone');
 });
@@ -136,10 +131,10 @@ test('Thursday: the post’s auxiliary officer spends his half day in the villag
 
   await touches(chen, 'Finish a visit', async () => {
     await matter(chen, /驻村半天.*西村/).first().click();
-    await press(chen, '办好了');
+    await press(chen, '结束');
     await chen.getByLabel(/必填/).fill('三户老人都好');
     await press(chen, /^已走访/);
-    await chen.getByRole('main').getByText('已经办好了').waitFor();
+    await chen.getByRole('main').getByText('已结束', { exact: true }).waitFor();
   });
 });
 
@@ -155,13 +150,13 @@ test('Friday: the court’s liaison is asked first, and the village does not rea
   await asked(zheng, /西村 3号/).click();
   await zheng.getByText(/还剩 [67] 天/).waitFor(); // by the court's date, not the category's three days
   await matter(wu, /先请执行联络员/).click();
-  await press(zheng, '我来办', '办好了');
+  await press(zheng, '我来办', '结束');
   await zheng.getByLabel(/做了什么/).fill('搬到县城儿子家了');
   await press(zheng, /^查无此人.*已搬走/);
   await matter(court, /西村 3号.*已办完/).click();
   await court.getByText('搬到县城儿子家了').first().waitFor();
   await look(court, 'answer');
-  await wu.getByText('已经办好了').waitFor();
+  await wu.getByText('已结束', { exact: true }).waitFor();
   assert.doesNotMatch(await wu.content(), /县城儿子家|已搬走/);
   await back(wu);
 });

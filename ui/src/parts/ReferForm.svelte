@@ -3,7 +3,7 @@
   import type { RoleOfCounty, Shown } from '../lib/api/api';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { Draft } from '../lib/outbox/draft.svelte';
-  import { departments } from '../words/roles.svelte';
+  import { departments, roleName } from '../words/roles.svelte';
   import { chosen, say } from '../words/words.svelte';
   import LengthLimit from './LengthLimit.svelte';
 
@@ -13,6 +13,8 @@
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`referred.${i.id}`, { reason: say('refer.please'), lead: false });
   const has = $derived((i.departments ?? []).filter((d) => !d.past && d.step !== 'returned'));
+  /** A worker asks one department at a time. */
+  const replaced = $derived(i.timeline ? undefined : has.find((d) => d.step !== 'answered'));
   const waits = (id: string): boolean => has.some((d) => d.department === id && d.step !== 'answered' && (d.leads || !draft.value.lead));
 
   let unstaffed = $state.raw<string[]>([]);
@@ -32,7 +34,8 @@
 
 <form onsubmit={(e) => e.preventDefault()}>
   <label>{say('refer.why')}<textarea rows="2" bind:value={draft.value.reason}></textarea><LengthLimit text={draft.value.reason} most={200} /></label>
-  {#if has.length}<label class="choice"><input type="checkbox" bind:checked={draft.value.lead} /> {say('refer.lead')}</label>{/if}
+  {#if replaced}<p class="notice">{say('refer.replaces', { department: roleName(replaced.department) })}</p>
+  {:else if has.length}<label class="choice"><input type="checkbox" bind:checked={draft.value.lead} /> {say('refer.lead')}</label>{/if}
   <p class="quiet" id="which">{say('refer.which')}</p>
   <div role="group" aria-labelledby="which">
     {#each departments() as d, n (d.id)}

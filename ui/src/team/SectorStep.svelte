@@ -6,7 +6,7 @@
   import type { Searcher } from './searcher.svelte';
 
   // A searcher's next step, as one button: 我找这一片 → 找完了，没有 → the next offer.
-  const { desk, searcher, taken }: { desk: Desk; searcher: Searcher; /** he has taken a sector */ taken?: () => void } = $props();
+  const { desk, searcher, size = 'big', taken }: { desk: Desk; searcher: Searcher; /** its class in StepBar */ size?: string; /** he has taken a sector */ taken?: () => void } = $props();
 
   const { held, sector, undoable, unsent } = $derived(searcher);
   const undoLeft = $derived((clock.now, undoable ? Math.max(1, Math.ceil((undoable.until - Date.now()) / 1000)) : 0));
@@ -36,7 +36,7 @@
   </p>
 {/if}
 <!-- Never disabled: it would lose the focus between two steps. -->
-<button type="button" class="big" class:act={sector} class:idle={!sector} aria-disabled={searcher.settling || !sector} onclick={go}>{#if sector}{say(next)}{:else}<small>{say(next)}</small>{/if}</button>
+<button type="button" class={size} class:act={sector} class:idle={!sector} aria-disabled={searcher.settling || !sector} onclick={go}>{#if sector}{say(next)}{:else}<small>{say(next)}</small>{/if}</button>
 
 <style>
   strong {

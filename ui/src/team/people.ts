@@ -82,7 +82,7 @@ function doingWords(county: County, i: Shown, r: Responder, now: number): string
   if (isClosed(i)) return say(small ? 'desk.responder.had' : 'desk.responder.answered');
   if (way) return say('desk.responder.way', { how: sayName('notifier', way) });
   if (small && r.step === 'accepted') return say('desk.responder.has');
-  if (r.step === 'accepted' && !r.searches) return say(isPolice(r) ? 'team.does.signed' : 'team.does.agreed');
+  if (r.step === 'accepted' && !r.searches) return say('team.does.agreed');
   return n ? say('team.does.coming', { n }) : arrivalWords(r, now);
 }
 

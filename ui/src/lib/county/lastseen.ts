@@ -16,10 +16,14 @@ export const willAskLastSeen = (county: Pick<County, 'knows'>, c: Category | und
 
 export const asksLastSeen = (i: Pick<Shown, 'may'> | undefined): boolean => i?.may?.includes('last_seen') ?? false;
 
-/** A category without the question in words, if last_seen is asked instead. An answer that was given can still be changed. */
-export function withoutLastSeen(c: Category | undefined, asked: boolean, answers: Record<string, string> = {}): Category | undefined {
-  return c?.asks && asked && !answers[question] ? { ...c, asks: c.asks.filter((q) => q.id !== question) } : c;
-}
+/** Takes a question out of a category, if it is asked otherwise. An answer that was given can still be changed. */
+const without = (id: string) => (c: Category | undefined, asked: boolean, answers: Record<string, string> = {}): Category | undefined =>
+  c?.asks && asked && !answers[id] ? { ...c, asks: c.asks.filter((q) => q.id !== id) } : c;
+
+export const withoutLastSeen = without(question);
+
+/** For a form that sends way_given, which says whether the person walks. */
+export const withoutTravel = without('walks');
 
 /** Choices of a short while ago, in minutes. A vague one takes its earlier end, so that the ring is never too small. */
 export const whiles = { now: 0, half: 30, hours: 120 } as const;

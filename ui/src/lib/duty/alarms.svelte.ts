@@ -1,3 +1,4 @@
+import { SvelteMap } from 'svelte/reactivity';
 import type { AlarmFrame, Heard, Point, ServerFrame, Shown } from '../api/api';
 import { distance, pointOf } from '../geo/geo';
 import { isClosed } from '../incident/closed';
@@ -28,6 +29,8 @@ export interface Ended {
   category?: string;
   /** The incident that it was merged into. */
   into?: string;
+  /** The person was sent by name and had not answered. */
+  sent?: boolean;
 }
 
 interface Memory {
@@ -69,6 +72,8 @@ export class Alarms {
   /** The most severe first. Raw state, replaced as a whole: thousands may ring at once. */
   ringing = $state.raw<Ringing[]>([]);
   ended = $state<Ended[]>([]);
+  /** By merged incident, the one that goes on. Those who have not answered learn it only from the end of the alarm. */
+  readonly merged = new SvelteMap<string, string>();
   #memory: Memory;
   /** Incidents that this person is responding to. */
   readonly #committed = new Set<string>();
@@ -209,13 +214,15 @@ export class Alarms {
     if (known?.frame.wave || heard) this.onEnd(incident, heard ?? 0);
     this.ringing = this.ringing.filter((r) => r.frame.incident !== incident);
     const continued = into !== undefined && this.#continueAs(incident, known, into, wave ?? 1);
-    if (!continued) this.#showEnd({ incident, kind, provisional, what: known?.frame.card.what ?? '', ...(known ? { category: known.frame.category } : {}), ...(into ? { into } : {}) });
+    const listed = known ? { category: known.frame.category, sent: Boolean(known.order) } : {};
+    if (!continued) this.#showEnd({ incident, kind, provisional, what: known?.frame.card.what ?? '', ...listed, ...(into ? { into } : {}) });
     this.#forgetIncident(incident);
     this.#scheduleWrite();
   }
 
   /** The incident was merged: the other one counts as heard. An unanswered alarm continues under the other incident. */
   #continueAs(gone: string, known: Ringing | undefined, into: string, wave: number): boolean {
+    this.merged.set(gone, into);
     this.#memory.heard[into] = Math.max(wave, this.#memory.heard[into] ?? 0);
     // The answer moves with the merge, so the other alarm needs none.
     if (this.#committed.has(gone)) this.ringing = this.ringing.filter((r) => r.frame.incident !== into || r.frame.support);
@@ -265,7 +272,7 @@ export class Alarms {
       if (this.#memory.answered?.[shown.id]) this.#memory.answered = without(this.#memory.answered, (id) => id === shown.id);
       if (!known?.order) return;
       this.#stop(shown.id);
-      if (!step || step === 'released') this.#showEnd({ incident: shown.id, kind: 'gone', provisional: shown.provisional, what: shown.card.what });
+      if (!step || step === 'released') this.#showEnd({ incident: shown.id, kind: 'gone', provisional: shown.provisional, what: shown.card.what, sent: true });
     } else if (order !== known?.order && order !== this.#memory.answered?.[shown.id]) {
       if (shown.alarm.open) this.#memory.heard[shown.id] ??= 0; // hello names it, so that its end is never missed
       this.#ring(known?.frame ?? frameOf(shown, 0), order);

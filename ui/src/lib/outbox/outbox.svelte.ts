@@ -23,6 +23,10 @@ export interface Item {
   durable: boolean;
   tries: number;
   sentAt?: number;
+  /** A request with it may have reached a station, even if no answer came. */
+  left?: boolean;
+  /** It is not sent yet: see hold. */
+  held?: boolean;
   incident?: string;
   event?: string;
   kept?: Kept;
@@ -55,6 +59,9 @@ export const voicePlaceholder = 'voice-of-this-deed';
  * waits so long. In `of` of a later alert, which never waits, it is replaced likewise or left out. Stored items contain this value.
  */
 export const incidentOf = (alert: string): string => `of-${alert}`;
+
+/** Stands in `taken_back` for the event of an item until a station has named it, and waits so long. Stored items contain this value. */
+export const eventOf = (item: string): string => `of-${item}`;
 
 /** A note with a photo, a voice message and words, as far as there are any. */
 export function enclosing(photo: Blob | undefined, voice: Blob | undefined, words = ''): Action {
@@ -111,7 +118,7 @@ export class Outbox {
     const kept = ((await db?.getAll('items')) ?? []) as Item[];
     const mine = kept.filter((i) => i.person === this.person() && !this.items.some((j) => j.id === i.id));
     mine.sort((a, b) => a.made - b.made);
-    this.items = [...mine.map((i) => ({ ...i, state: 'saved' as const })), ...this.items];
+    this.items = [...mine.map((i) => ({ ...i, state: 'saved' as const, left: true, held: false })), ...this.items];
     forgetSent((id) => ![...kept, ...this.items].some((i) => i.id === id)); // no answer will be matched to these
     this.restored = true;
     void this.flush();
@@ -165,7 +172,7 @@ export class Outbox {
       do {
         this.#flushAgain = false;
         // Alerts go first, so that no action holds them up; uploads go last, as they are slow on a weak connection.
-        const waiting = this.items.filter((i) => (isRepeated(i) ? Date.now() - (i.sentAt ?? 0) >= unkeptAfter : i.state === 'saved' && !i.path.includes(incidentOf(''))));
+        const waiting = this.items.filter((i) => (isRepeated(i) ? Date.now() - (i.sentAt ?? 0) >= unkeptAfter : i.state === 'saved' && !waits(i)));
         for (const item of waiting.sort((a, b) => turnOf(a) - turnOf(b))) {
           const sent = await (uploads(item) ? this.#sendSlow(item) : this.#send(item));
           // An alert that was raised meanwhile waits neither for the other actions nor for the next try of this one.
@@ -251,6 +258,28 @@ export class Outbox {
     void this.#erase(id);
   }
 
+  /** Removes an item that has not left, with what waits for it, and gives the form its input back. */
+  drop(id: string): void {
+    for (const i of this.#followers(id)) this.forget(i.id);
+    this.forget(id);
+    restoreDraft(id);
+  }
+
+  /** Keeps new items back for so many ms. A page that is hidden or left sends at once, because its timers may never run again. */
+  hold(items: Item[], ms: number): void {
+    const release = (): void => {
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', release);
+      window.removeEventListener('beforeunload', release);
+      for (const i of items) i.held = false;
+      void this.flush();
+    };
+    const timer = setTimeout(release, ms);
+    document.addEventListener('visibilitychange', release);
+    window.addEventListener('beforeunload', release);
+    for (const i of items) i.held = true;
+  }
+
   /** Sends an item with a photo or voice message. That can take a minute, which no alert may wait. */
   async #sendSlow(item: Item): Promise<boolean> {
     this.#overtaking = Promise.resolve();
@@ -278,7 +307,13 @@ export class Outbox {
     try {
       await this.#upload(item, 'photo');
       await this.#upload(item, 'voice');
+      if (!this.items.includes(item)) {
+        await this.#erase(item.id); // dropped meanwhile, and perhaps written again by its upload
+        return true;
+      }
+      if (navigator.onLine) item.left = true;
       const taken = await this.poster.post<Submitted>(item.path, item.body);
+      item.left = true;
       item.incident = taken.incident;
       item.event = taken.event;
       markKept(item, this.#earlyKept.get(taken.event) ?? taken.kept);
@@ -290,7 +325,7 @@ export class Outbox {
       delete item.problem;
       if (lost) markRefused(item, lost);
       if (lost && isSilent(item)) return true;
-      await this.#follow(item.id, taken.incident);
+      await this.#follow(item.id, taken);
       // If the station stored it nowhere, keep it on this disk.
       if (isKept(item.kept)) await this.#erase(item.id);
       return true;
@@ -318,19 +353,20 @@ export class Outbox {
     }
   }
 
-  #followers(alert: string): Item[] {
-    return this.items.filter((i) => i.path.includes(`/${incidentOf(alert)}/`));
+  #followers(id: string): Item[] {
+    return this.items.filter((i) => i.path.includes(`/${incidentOf(id)}/`) || takenBackBy(i) === eventOf(id));
   }
 
-  /** What waited for an alert can be sent to its incident; written before the alert leaves this disk. */
-  async #follow(alert: string, incident: string): Promise<void> {
-    for (const i of this.#followers(alert)) {
-      i.path = i.path.replace(incidentOf(alert), incident);
+  /** What waited for an item can be sent; written before that item leaves this disk. */
+  async #follow(id: string, { incident, event }: Submitted): Promise<void> {
+    for (const i of this.#followers(id)) {
+      i.path = i.path.replace(incidentOf(id), incident);
+      if (takenBackBy(i) === eventOf(id)) Object.assign(i.body, { event });
       await this.#write(i).catch(() => undefined);
       this.#flushAgain = true;
     }
     for (const i of this.items) {
-      if ('kind' in i.body || i.body.of !== incidentOf(alert)) continue;
+      if ('kind' in i.body || i.body.of !== incidentOf(id)) continue;
       i.body.of = incident;
       await this.#write(i).catch(() => undefined);
     }
@@ -403,6 +439,8 @@ function isFinal(status: number): boolean {
   return status >= 400 && status < 500 && status !== 401 && status !== 408 && status !== 425 && status !== 429;
 }
 
+const takenBackBy = ({ body }: Item): string => ('kind' in body && body.kind === 'taken_back' ? body.event : '');
+const waits = (i: Item): boolean => Boolean(i.held) || i.path.includes(incidentOf('')) || takenBackBy(i).startsWith(eventOf(''));
 const isAlert = (i: Item): boolean => i.path === '/v1/alerts';
 const isSilent = (i: Item): boolean => !('kind' in i.body) && Boolean(i.body.silent);
 const uploads = (i: Item): boolean => Boolean(i.photo ?? i.voice);

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { RaiseBody, Submitted } from '../api/api';
 import { Problem, Unreachable } from '../api/client';
 import { draftOf } from './draft.svelte';
-import { enclosing, incidentOf, Outbox, photoPlaceholder, unkeptAfter } from './outbox.svelte';
+import { enclosing, eventOf, incidentOf, Outbox, photoPlaceholder, unkeptAfter } from './outbox.svelte';
 import { readJSON, tab, writeJSON } from '../browser/storage';
 
 const taken = (over: Partial<Submitted> = {}): Submitted => ({
@@ -41,6 +41,31 @@ describe('outbox', () => {
     expect(item.durable).toBe(true);
     expect(item.incident).toBe('i1');
     expect(item.kept).toEqual({ here: true, near: 0, recorded: false });
+  });
+
+  it('takes back what a station may have only after it has named the event, also after a reload', async () => {
+    const path = '/v1/incidents/i1/events';
+    const before = outbox(() => Promise.reject(new Unreachable('')));
+    const outcome = await before.put('c1', path, { kind: 'feedback', words: '', done: 'agreed' });
+    await vi.waitFor(() => expect(outcome.left).toBe(true));
+    await before.put('c2', path, { kind: 'taken_back', event: eventOf('c1') });
+    const post = vi.fn(async (_: string, body: unknown) => taken({ event: `event-${(body as { id: string }).id}` }));
+    await outbox(post).restore();
+    await vi.waitFor(() => expect(post).toHaveBeenLastCalledWith(path, { id: 'c2', kind: 'taken_back', event: 'event-c1' }));
+    expect(post).toHaveBeenCalledTimes(2);
+  });
+
+  it('sends what is held once the page is hidden, unless it was dropped, and holds up nothing else', async () => {
+    const ids: string[] = [];
+    const box = outbox(async (_, body) => (ids.push((body as { id: string }).id), taken()));
+    const written = ['kept', 'dropped'].map((id) => box.put(id, '/v1/incidents/i1/events', { kind: 'feedback', words: '', done: 'agreed' }));
+    box.hold([...box.items], 60_000);
+    await Promise.all([...written, box.put('help', '/v1/incidents/i1/events', { kind: 'support_requested' })]);
+    await vi.waitFor(() => expect(ids).toEqual(['help']));
+    box.drop('dropped');
+    document.dispatchEvent(new Event('visibilitychange'));
+    await box.drained();
+    expect(ids).toEqual(['help', 'kept']);
   });
 
   it.each([{ near: 0 }, { near: 1, texts_here_only: true }])('asks the next station about a report that one station had, until it has spread: %o', async (copies) => {

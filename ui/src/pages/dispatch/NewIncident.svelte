@@ -4,7 +4,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { pointOf } from '../../lib/geo/geo';
-  import { willAskLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
+  import { willAskLastSeen, withoutLastSeen, withoutTravel } from '../../lib/county/lastseen';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
   import { streetsAt } from '../../lib/geo/streets';
   import { newAnswers } from '../../parts/questions';
@@ -98,7 +98,7 @@
     {#if category?.asks?.length}
       <fieldset>
         <legend>{say('asks.title')}</legend>
-        <Questions category={withoutLastSeen(category, asksSeen, draft.answers)} answers={draft.answers} change={(q, a) => (draft.answers = { ...draft.answers, [q]: a })} />
+        <Questions category={withoutTravel(withoutLastSeen(category, asksSeen, draft.answers), asksWay, draft.answers)} answers={draft.answers} change={(q, a) => (draft.answers = { ...draft.answers, [q]: a })} />
       </fieldset>
     {/if}
     {#if led}<p class="notice" role="status">{say('still.led', { what: categoryWords(led, led.id) })}</p>{/if}

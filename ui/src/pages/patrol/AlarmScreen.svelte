@@ -28,6 +28,7 @@
   import DoDont from '../../parts/DoDont.svelte';
   import QuickClue from './QuickClue.svelte';
   import { routeTo } from './route.svelte';
+  import { isSmall } from './small';
   import Unheard from './Unheard.svelte';
   import { agoWords, placeOf, whereParts, whereWords } from '../../lib/desk/where';
   import DescriptionCard from './DescriptionCard.svelte';
@@ -154,7 +155,7 @@
     {#if i && saidDanger(i)}<p class="notice" role="note"><strong>{say('press.said.danger')}</strong></p>{/if}
     {#if i?.village_only}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
     {#if same}<p class="notice" role="status"><strong>{say('phone.same', { link: same })}</strong></p>{/if}
-    {#if i}<Unconfirmed {desk} incident={i} ringBack />{/if}
+    {#if i}<Unconfirmed {desk} incident={i} ringBack marked={!isSmall(i, category)} />{/if}
     <DescriptionCard {desk} category={f.category} {card} incident={i} />
     {#if i && !sealed && additionsOf(i).length}<div class="card told"><News incident={i} /></div>{/if}
     {#each told as text, k (k)}<p class="card told"><Written {text} /></p>{/each}

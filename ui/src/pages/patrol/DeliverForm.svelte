@@ -7,7 +7,8 @@
   import Dialog from '../../parts/Dialog.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { say } from '../../words/words.svelte';
-  import { delivery, destinations } from '../../lib/county/delivery';
+  import { delivery, destinations, progressOf } from '../../lib/county/delivery';
+  import Slip from './Slip.svelte';
 
   // A document that a court or another office has delivered: the village where the person lives gets it as work.
   const { desk, close }: { desk: Desk; close: () => void } = $props();
@@ -17,6 +18,7 @@
   const draft = new Draft('deliver', { who: '', grid: '', where: '', what: '', until: dayOf(plusDays(clock.now, usualDays)) });
   const v = draft.value;
   let sent = $state<Item>();
+  const raised = $derived(desk.county.incidents.get(sent?.incident ?? ''));
   const places = $derived(destinations(desk.county.homes, desk.county.grids));
 
   async function submit(e: SubmitEvent): Promise<void> {
@@ -37,7 +39,8 @@
 <Dialog title={say('deliver.button')} {close}>
   {#if sent}
     <p><SentMark item={sent} /></p>
-    <p>{say('deliver.sent')}</p>
+    <p>{say(raised && progressOf(raised) === 'dropped' ? 'phone.report.void' : 'deliver.sent')}</p>
+    <Slip {desk} report={sent} dropped={close} />
     <button type="button" class="act" onclick={close}>{say('app.close')}</button>
   {:else}
     <form onsubmit={(e) => void submit(e)}>

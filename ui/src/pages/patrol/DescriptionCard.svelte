@@ -29,8 +29,14 @@
   const newest = $derived(newestWords(i, desk.county, clock.now));
   const saidIt = $derived(i?.end_requests?.some((q) => q.field && !q.declined && (!q.by || q.by === desk.session.person?.id)));
   const way = $derived(wayWords(i?.chase?.way));
-  /** After a sighting, the way by which the person left must not read as the way from there. */
-  const onwards = $derived(newest ? wayWords({ heading: i?.chase?.heading ?? '' }) || (way && say('way.left', { way })) : way);
+  /** After a sighting, the direction in which the person left must not read as the one from there. */
+  const onwards = $derived.by(() => {
+    const chase = i?.chase;
+    if (!newest || !chase) return way;
+    const now = wayWords({ travel: chase.told ? chase.travel : (chase.way?.travel ?? ''), heading: chase.heading ?? '' });
+    const left = chase.heading ? '' : wayWords({ heading: chase.way?.heading ?? '' });
+    return [now, left && say('way.left', { way: left })].filter(Boolean).join(say('sheet.comma'));
+  });
   const photo = $derived(i?.description?.photo ?? card?.photo);
 </script>
 
@@ -43,7 +49,7 @@
     {:else}
       <p class="first">{lines[0]}</p>
       {#if newest || seen}<p><strong>{newest || seen}</strong></p>{/if}
-      {#if way}<p>{say('way.left', { way })}</p>{/if}
+      {#if onwards}<p>{newest ? onwards : say('way.left', { way })}</p>{/if}
       {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
     {/if}
     {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}

@@ -7,6 +7,7 @@
   import type { Due } from '../../lib/desk/due.svelte';
   import { isClosed } from '../../lib/incident/closed';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
   import CountyMap from '../../map/CountyMap.svelte';
   import WarningTile from '../../parts/WarningTile.svelte';
   import OrStoredSector from '../../team/OrStoredSector.svelte';
@@ -19,6 +20,7 @@
   import ReportBar from './ReportBar.svelte';
   import RestLine from './RestLine.svelte';
   import Reviews from './Reviews.svelte';
+  import { isUndoable } from './slips';
 
   // The header, the bar and the buttons stay; only the list scrolls.
   const { desk, incidents, due, mapped, bar, warnings, read, select, open }: {
@@ -40,9 +42,10 @@
 
   const department = $derived(isOfDepartment(desk.session.person));
   const names = $derived(has(desk.session.person, [...policeRoles, ...dispatchRoles]));
+  const closed = $derived([...desk.county.incidents.values()].filter(isClosed).sort((a, b) => b.raised_at.localeCompare(a.raised_at)));
   /** What a department has asked for stays listed after it was done: the receipt is read then. */
-  const done = $derived(department ? [...desk.county.incidents.values()].filter((i) => i.mine?.raised && isClosed(i)) : []);
-  const listed = $derived([...incidents, ...[...done].sort((a, b) => b.raised_at.localeCompare(a.raised_at)).slice(0, mostAsked)]);
+  const asked = $derived(department ? closed.filter((i) => i.mine?.raised).slice(0, mostAsked) : []);
+  const listed = $derived([...incidents, ...closed.filter((i) => asked.includes(i) || isUndoable(i, clock.now))]);
 
   /** Checking the work and ringing the reporter are not for whoever did the work. */
   const tasks = $derived(due.list.filter((t) => t.task !== 'verify' && t.task !== 'follow_up'));

@@ -27,7 +27,7 @@
   // warned: a warning is open, so an empty list must not say that all is calm.
   const { desk, incidents, tasks, ended, warned = false, select }: { desk: Desk; incidents: Shown[]; tasks: DueView[]; ended: DueView[]; warned?: boolean; select: (id: string) => void } = $props();
 
-  const folding: Group[] = ['later', 'waiting', 'village', 'others'];
+  const folding: Group[] = ['later', 'waiting', 'village', 'ended', 'others'];
   /** A list of at most so many rows folds nothing. */
   const few = 6;
 

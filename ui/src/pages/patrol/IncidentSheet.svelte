@@ -22,6 +22,7 @@
   import OwnSteps from './OwnSteps.svelte';
   import Settling from './Settling.svelte';
   import Sheets from './Sheets.svelte';
+  import Slip from './Slip.svelte';
   import SupportButton from './SupportButton.svelte';
   import { Task } from './task.svelte';
   import VillageSteps from './VillageSteps.svelte';
@@ -36,7 +37,6 @@
   let height = $state(window.innerHeight);
   const tapping = $derived(Boolean(task.map.task ?? task.map.chosen));
   const wide = $derived(task.mapWanted || (tapping && task.matter) || (height <= short && (tapping || (task.tabbed && task.tab !== 'map'))));
-  const inVillage = $derived(!task.part.assigned && (task.took || (i.offered && task.answers)));
 
   const standing = $derived.by(() => {
     if (task.over) return '';
@@ -75,6 +75,7 @@
     <More {task} />
   </header>
   {@render bar?.()}
+  {#if !wide}<Slip {desk} incident={i} />{/if}
   {#if task.forDepartment && !wide}
     {#key task.forDepartment.department}<DepartmentWork {task} own={task.forDepartment}><Facts {task} {select} /></DepartmentWork>{/key}
   {:else}
@@ -93,7 +94,7 @@
     <div class="steps" class:wide>
       <StepBar>
         {#if task.owesWord}<button type="button" class="act big" onclick={() => (task.sheet = 'word')}>{say('patrol.word')}</button>{/if}
-        {#if !task.over && inVillage}<VillageSteps {task} />
+        {#if !task.over && task.inVillage}<VillageSteps {task} />
         {:else if !task.over && task.answers}<OwnSteps {task} />
         {:else if !isClosed(i)}
           {#if task.works}<Settling {task} />

@@ -1,13 +1,12 @@
 <script lang="ts">
   import { metresTo, nearMetres, placeOf, whereParts } from '../../lib/desk/where';
-  import { may } from '../../lib/incident/decisions';
   import { unreadMessages } from '../../lib/talk/messages';
   import CountyMap from '../../map/CountyMap.svelte';
   import Covered from '../../map/Covered.svelte';
   import Messages from '../../parts/Messages.svelte';
   import NearbyList from '../../parts/NearbyList.svelte';
   import Tabs from '../../parts/Tabs.svelte';
-  import { peopleCount } from '../../team/people';
+  import { hasLead, peopleCount } from '../../team/people';
   import People from '../../team/People.svelte';
   import SectorFoot from '../../team/SectorFoot.svelte';
   import SectorTitle from '../../team/SectorTitle.svelte';
@@ -21,12 +20,11 @@
   // The map of an alarm, under what this person is doing there. It takes the room that is left, and folds when that is too little.
   const { task, wide }: { task: Task; /** it has the whole screen, and does not fold */ wide: boolean } = $props();
 
-  /** The least height of the card for a map, and for the lines below the map, in px. */
-  const [forMap, forFoot] = [230, 300];
+  /** The least height of the card for the lines below the map, in px. */
+  const forFoot = 300;
 
-  const { desk, incident: i, searcher, map, caller, over } = $derived(task);
-  let room = $state(forFoot);
-  const folded = $derived(!wide && room < forMap);
+  const { desk, incident: i, searcher, map, caller, over, room } = $derived(task);
+  const folded = $derived(!wide && task.cramped);
   const meeting = $derived(i.team?.meeting?.place);
   /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
   const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : task.leads && Boolean(i.team?.drawn));
@@ -36,9 +34,10 @@
     if (task.step) return say(`phone.now.${task.step}`);
     return task.part.assigned ? say('phone.sent') : '';
   });
+  const unread = $derived(unreadMessages(desk, i));
   const tabs = $derived([
     { id: 'map' as const, title: say('sheet.map') },
-    { id: 'messages' as const, title: say('sheet.messages'), news: task.tab === 'messages' ? 0 : unreadMessages(desk, i) },
+    { id: 'messages' as const, title: say('sheet.messages'), news: task.tab === 'messages' ? 0 : unread },
     { id: 'people' as const, title: say('sheet.people.count', { n: peopleCount(i) }) },
   ]);
 </script>
@@ -56,7 +55,12 @@
         <strong class="link">{say('sheet.map.open')} <span aria-hidden="true">›</span></strong>
       </button>
     {:else if over || (task.leads && task.searching)}<div class="foot"><TimerLink {task} /></div>
-    {:else}<div class="head">{@render title()}{#if !wide}<TimerLink {task} offers />{/if}</div>{/if}
+    {:else if task.link === 'messages'}
+      <div class="head">
+        <div class="stack">{@render title()}<TimerLink {task} text /></div>
+        <button type="button" class="plain talk" onclick={() => task.showMessages()}>{say('sheet.messages')} {#if unread}<span class="news figures">{unread}</span>{/if}</button>
+      </div>
+    {:else}<div class="head">{@render title()}<TimerLink {task} offers /></div>{/if}
     {#key folded}
       <div class="map" hidden={folded && task.tabbed}>
         <CountyMap county={desk.county} incidents={[i]} selected={i.id} me={placeOf(desk)} route={folded || (over && !caller) ? undefined : route.words} line={route.line} goal={task.goal} overlay={map.overlay} names={task.names} still={folded} near select={() => undefined} />
@@ -67,8 +71,8 @@
     {#if map.sectors.length && task.leads}<div class="foot"><SectorFoot {desk} incident={i} {map} /></div>
     {:else if room >= forFoot}
       <div class="foot lines">
-        {#if meeting}<button type="button" class="plain" onclick={() => (task.sheet = 'lead')}>{say('team.meeting')} {whereParts(desk, meeting, exactWords(meeting, desk.county)).join(' ')}</button>
-        {:else if !i.team?.leader && may(i, 'led')}<button type="button" class="plain" onclick={() => (task.sheet = 'lead')}>{say('team.leader.none')}</button>{/if}
+        {#if meeting}<p><strong>{say('team.meeting')}</strong> {whereParts(desk, meeting, exactWords(meeting, desk.county)).join(' ')}</p>
+        {:else if !i.team?.leader && hasLead(i)}<p>{say('team.leader.none')}</p>{/if}
         {#if !i.chase}<NearbyList {desk} incident={i} here={desk.own.exact} first brief />{/if}
         <p class="quiet">{cardWords(i.card?.dont) || say('card.observe')}</p>
       </div>
@@ -76,7 +80,7 @@
   {/if}
 {/snippet}
 
-<div class="card" class:tabbed={task.tabbed} class:sector={searcher.sector} bind:clientHeight={room}>
+<div class="card" class:tabbed={task.tabbed} class:sector={searcher.sector} bind:clientHeight={task.room}>
   {#if task.tabbed}
     <Tabs {tabs} bind:open={task.tab}>
       {#if task.tab === 'map'}{@render view()}
@@ -132,9 +136,21 @@
     padding: 6px 16px 8px;
     line-height: 1.3;
   }
-  .lines button {
+  .stack {
+    display: grid;
+  }
+  .talk {
+    flex: none;
+    gap: 6px;
     padding: 0;
-    text-align: left;
+    color: var(--act);
+  }
+  .news {
+    min-width: 1.4em;
+    padding: 0 6px;
+    border-radius: 0.7em;
+    background: var(--act);
+    color: var(--ground);
   }
   .map {
     position: relative;

@@ -11,7 +11,7 @@
   import { alongWords } from '../../words/outcomes';
   import { codedWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
-  import { heldFor, sendUnlessUndone, withUnsent } from './closing.svelte';
+  import { sendOutcome, withUnsent } from './closing.svelte';
   import WorkForm from './WorkForm.svelte';
 
   // How a small matter came out: one button for each outcome that this person can reach. It records the outcome's step too.
@@ -64,10 +64,8 @@
     const input = { ...(words ? { words } : {}), ...evidenceOf(filled?.evidence?.filter((k) => k !== 'words') ?? [], words, true) };
     const steps = way.along.map((s) => (s.step === filled?.id ? { ...s, ...input } : s));
     const outcome = { words: filled ? name : words || name, done: code.id, ...evidenceOf(lackingEvidence(known), words, !filled) };
-    sendUnlessUndone(desk, i.id, name, [...steps, { kind: 'feedback', ...outcome }], photo, (item) => {
-      draft.sent(item);
-      close();
-    });
+    draft.sent(sendOutcome(desk, i.id, [...steps, { kind: 'feedback', ...outcome }], photo));
+    close();
   }
 
   $effect(() => {
@@ -76,31 +74,29 @@
   });
 </script>
 
-{#if !heldFor(desk, i.id)}
-  <Dialog title={say(stepping ? 'patrol.did' : 'village.done')} {close}>
-    {#if stepping}<WorkForm {desk} incident={i} stepping wanted={stepping} done={() => (stepping = '')} />
-    {:else}
-      <form bind:this={form} onsubmit={(e) => e.preventDefault()}>
-        <label>
-          {say(written ? 'work.words.required' : 'work.words.optional')}
-          <textarea rows="2" bind:this={field} bind:value={draft.value.words} aria-required={written}></textarea><LengthLimit text={draft.value.words} most={1000} />
-        </label>
-        {#if wordsAsked && !draft.value.words}<p class="notice" role="alert">{say('work.words.first')}</p>{/if}
-        {#if outcomes.some((o) => lacksPhoto(o.way))}<p class="quiet">{say('work.photo')}</p>{/if}
-        <PhotoInput bind:photo />
-        <fieldset>
-          <legend>{say(outcomes.length ? 'work.outcome' : 'work.outcome.none')}</legend>
-          {#each outcomes as o (`${o.code.id}/${o.way.result ?? ''}`)}
-            <button type="button" disabled={lacksPhoto(o.way)} onclick={() => choose(o)}>
-              {o.code.name[chosen.language]}
-              {#if hint(o.way) !== o.code.name[chosen.language]}<small>{hint(o.way)}</small>{/if}
-            </button>
-          {/each}
-        </fieldset>
-      </form>
-    {/if}
-  </Dialog>
-{/if}
+<Dialog title={say(stepping ? 'patrol.did' : 'work.end')} {close}>
+  {#if stepping}<WorkForm {desk} incident={i} stepping wanted={stepping} done={() => (stepping = '')} />
+  {:else}
+    <form bind:this={form} onsubmit={(e) => e.preventDefault()}>
+      <label>
+        {say(written ? 'work.words.required' : 'work.words.optional')}
+        <textarea rows="2" bind:this={field} bind:value={draft.value.words} aria-required={written}></textarea><LengthLimit text={draft.value.words} most={1000} />
+      </label>
+      {#if wordsAsked && !draft.value.words}<p class="notice" role="alert">{say('work.words.first')}</p>{/if}
+      {#if outcomes.some((o) => lacksPhoto(o.way))}<p class="quiet">{say('work.photo')}</p>{/if}
+      <PhotoInput bind:photo />
+      <fieldset>
+        <legend>{say(outcomes.length ? 'work.outcome' : 'work.outcome.none')}</legend>
+        {#each outcomes as o (`${o.code.id}/${o.way.result ?? ''}`)}
+          <button type="button" disabled={lacksPhoto(o.way)} onclick={() => choose(o)}>
+            {o.code.name[chosen.language]}
+            {#if hint(o.way) !== o.code.name[chosen.language]}<small>{hint(o.way)}</small>{/if}
+          </button>
+        {/each}
+      </fieldset>
+    </form>
+  {/if}
+</Dialog>
 
 <style>
   fieldset {

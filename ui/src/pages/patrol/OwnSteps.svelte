@@ -8,9 +8,9 @@
   import SentMark from '../../parts/SentMark.svelte';
   import SectorStep from '../../team/SectorStep.svelte';
   import { say } from '../../words/words.svelte';
-  import { heldFor, isFinished, settles } from './closing.svelte';
+  import { isFinished, settles } from './closing.svelte';
   import { mayMarkGround } from './MarkGround.svelte';
-  import { maySayFound } from './SayFound.svelte';
+  import { findsByButton, hasSaidFound } from './SayFound.svelte';
   import Settling, { reportOf } from './Settling.svelte';
   import SupportButton from './SupportButton.svelte';
   import { steps, type Task } from './task.svelte';
@@ -25,8 +25,10 @@
   const under = $derived(isComing(step));
   const last = $derived(task.searching ? undefined : sentSteps(desk, i).pop());
   const undoLeft = $derived((clock.now, last && under ? Math.max(0, Math.ceil((last.made + undoFor - Date.now()) / 1000)) : 0));
-  const done = $derived(task.works && (Boolean(heldFor(desk, i.id)) || isFinished(desk, i)));
-  /** Where his outcome closes the matter, he reports his way only if somebody counts the time until he arrives. */
+  const done = $derived(task.works && isFinished(desk, i));
+  /** 找到了 shares the row of the next step. */
+  const finds = $derived(findsByButton(task));
+  const size = $derived(finds ? 'upper' : 'big');
   const reportsWay = $derived(!settles(desk, i) || (step !== 'on_scene' && Boolean(i.clocks?.some((c) => c.name === 'arrive'))));
   const reports = $derived(task.works && (done || (under && settles(desk, i)) || (step === 'on_scene' && !i.claimed)));
   const calls = $derived(sentTo(desk, i.id, ['support_requested']).length);
@@ -67,19 +69,19 @@
 {/if}
 {#if map.trouble && !map.sectors.length}<p class="notice" role="alert">{map.trouble}</p>{/if}
 
-{#if task.searching && searcher.busy}<SectorStep {desk} {searcher} taken={askAboutGround} />
+{#if task.searching && searcher.busy}<SectorStep {desk} {searcher} {size} taken={askAboutGround} />
 {:else if task.searching && !i.team?.drawn}
-  <button type="button" class="act big" disabled={map.dividing} onclick={() => map.divide('anew')}>{say(map.dividing ? 'team.dividing' : 'team.divide')}</button>
+  <button type="button" class="act {size}" disabled={map.dividing} onclick={() => map.divide('anew')}>{say(map.dividing ? 'team.dividing' : 'team.divide')}</button>
 {:else if task.searching}
-  {#if may(i, 'announced')}{@render speak('upper')}{/if}
-  <button type="button" class="upper found" disabled={!maySayFound(task)} onclick={() => (task.sheet = 'found')}>{say('kiosk.found')}</button>
+  {#if may(i, 'announced')}{@render speak(size)}{/if}
 {:else if reports}<Settling {task} />
-{:else}{@render own(step === 'released' ? 'big' : 'act big')}{/if}
+{:else}{@render own(step === 'released' ? size : `act ${size}`)}{/if}
+{#if finds}<button type="button" class="upper found" disabled={hasSaidFound(task)} onclick={() => (task.sheet = 'found')}>{say('kiosk.found')}</button>{/if}
 
 {#if i.chase}<button type="button" class="left" onclick={() => (task.sheet = 'seen')}>{say(under ? 'phone.clue.seen' : 'phone.saw')}</button>
 {:else if reports}
   {#if !done}
-    {#if reportsWay}{@render own('')}{:else}<button type="button" onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
+    {#if task.reportsWay}{@render own('')}{:else}<button type="button" onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
   {/if}
 {:else if task.works}
   {@const [sheet, name] = reportOf(task)}

@@ -21,12 +21,13 @@
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
+  import { clock } from '../../lib/time/clock.svelte';
   import { storedTasks } from '../../lib/duty/owntasks';
   import type { OwnAnswer } from '../../lib/duty/warningnotes';
   import LinkMark from '../../parts/LinkMark.svelte';
   import OneBar from '../../parts/OneBar.svelte';
   import AlarmScreen from './AlarmScreen.svelte';
-  import { calling, ended as endedOf, nameOf, onTop, read, underWay } from './calls';
+  import { calling, ended as endedOf, endedUnanswered, nameOf, onTop, read, underWay } from './calls';
   import Covering from './Covering.svelte';
   import EndedBar from './EndedBar.svelte';
   import EndedCard from './EndedCard.svelte';
@@ -38,8 +39,10 @@
   import PhoneBars from './PhoneBars.svelte';
   import ReportChoice from './ReportChoice.svelte';
   import ReportForm from './ReportForm.svelte';
+  import { isUndoable } from './slips';
   import StoreTasks from './StoreTasks.svelte';
   import SupportScreen from './SupportScreen.svelte';
+  import Undoable from './Undoable.svelte';
   import type { Warned } from './warned.svelte';
   import WarningScreen from './WarningScreen.svelte';
   import WarningWatch from './WarningWatch.svelte';
@@ -89,6 +92,7 @@
   }
   const stored = $derived(desk.feed.state === 'up' || desk.session.refused ? [] : storedTasks(desk.session.person?.id).filter((i) => !desk.county.incidents.has(i.id)));
   const open = $derived(isShutOut(desk) ? [] : [...desk.county.incidents.values(), ...stored].filter(onScreen));
+  const undoable = $derived(isShutOut(desk) ? [] : [...desk.county.incidents.values()].filter((i) => isUndoable(i, clock.now)));
   const chosen = $derived<Shown | undefined>(chosenID ? (desk.county.incidents.get(chosenID) ?? stored.find((i) => i.id === chosenID)) : undefined);
   const all = $derived(calling(desk, pageDesks.desks));
   const calls = $derived.by(() => {
@@ -104,6 +108,8 @@
   const asked = $derived([...warnedAt.values()].find((w) => w.asking));
   const covered = $derived(Boolean(alarm ?? asked));
   const over = $derived(endedOf(pageDesks.desks));
+  /** Alarms that nobody here answered share one bar, which names the latest. */
+  const missed = $derived(endedUnanswered(pageDesks.desks).pop());
   /** "Go home" is not said to somebody who has another incident in hand or before him. */
   const goesOn = $derived.by(() => {
     if (!over || over.ended.into) return false;
@@ -115,12 +121,18 @@
   let before = tab.read(storedAs);
   $effect(() => {
     const own = (id: string): string => `${desk.session.person?.id ?? ''}/${id}`;
-    const i = before && !chosenID ? open.find((o) => own(o.id) === before) : undefined;
+    const i = before && !chosenID ? [...open, ...undoable].find((o) => own(o.id) === before) : undefined;
     if (i && desk.county.incidents.has(i.id) && desk.county.category(i.category)) untrack(() => choose(i.id));
     if (chosenID) {
       before = null;
       tab.write(storedAs, own(chosenID));
     } else if (!before) tab.drop(storedAs);
+  });
+
+  // The screen of a merged alarm becomes that of the one that goes on.
+  $effect(() => {
+    const into = chosen?.status === 'merged' ? desk.alarms.merged.get(chosen.id) : undefined;
+    if (into && desk.county.incidents.has(into)) untrack(() => choose(into));
   });
 
   // Whoever raised an alarm is not asked whether he comes, unless he is sent.
@@ -168,11 +180,15 @@
     showWarning(who.desk, w.id);
   }
 
-  /** Closes the incident as well, unless he is still at the scene, where he may need support. */
+  /** Closes the incident as well, unless he is still at the scene, where he may need support, or can take its end back. */
   function readEnd(id: string): void {
     read(pageDesks.desks, id);
     const stays = chosen && !isClosed(chosen) && participationOf(chosen, desk.session.person?.id).step === 'on_scene';
-    if (chosenID === id && !stays) chosenID = undefined;
+    if (chosenID === id && !stays && !undoable.some((i) => i.id === id)) chosenID = undefined;
+  }
+
+  function readMissed(): void {
+    for (const { desk: d, ended } of endedUnanswered(pageDesks.desks)) d.alarms.dismissEnded(ended);
   }
 
   function pick(name: string): void {
@@ -196,11 +212,13 @@
     {#each pageDesks.desks as d (d)}
       <WarningWatch desk={d} all={warnedAt} listed={d === desk && !chosen && !warning} open={(id) => showWarning(d, id)} />
     {/each}
-    {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} read={readEnd} />{/if}
+    {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} goesOn read={readEnd} />{/if}
+    {#if missed}<EndedBar desk={missed.desk} ended={missed.ended} goesOn={pageDesks.desks.some((d) => underWay(d, missed.ended.incident).length > 0)} read={readMissed} />{/if}
   </OneBar>
   {#each pageDesks.desks as d (d)}
     <Covering desk={d} />
     <StoreTasks desk={d} />
+    <Undoable desk={d} />
   {/each}
   {#if isShutOut(desk)}
     {@render whose()}

@@ -15,10 +15,10 @@
   import StillHappening from '../../parts/StillHappening.svelte';
   import VoiceInput from '../../parts/VoiceInput.svelte';
   import { droppedWords } from '../../lib/outbox/dropped';
-  import { categoryWords, codeWords, plainWords } from '../../words/phrases';
+  import { categoryWords, plainWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import WayRow from '../../parts/WayRow.svelte';
-  import { agreed, sendUnlessUndone } from './closing.svelte';
+  import { agreed, sendOutcome } from './closing.svelte';
   import OwnReport from './OwnReport.svelte';
   import { ownWork, type OwnWork } from './ownwork';
 
@@ -57,7 +57,7 @@
     draft.sent(item);
     sent = await item.finally(() => (sending = false));
     if (work) void desk.do(incidentOf(sent.id), { kind: 'accepted' });
-    if (work?.done) sendUnlessUndone(desk, incidentOf(sent.id), codeWords(category, work.done.code), work.done.actions);
+    if (work?.done) void sendOutcome(desk, incidentOf(sent.id), work.done.actions);
   }
 
   function submit(e: SubmitEvent): void {
@@ -71,7 +71,7 @@
     <p><SentMark item={sent} /></p>
     {#if dropped}<p class="notice" role="status">{dropped}</p>{/if}
     {#if after}<p><SentMark item={after} /></p>{/if}
-    {#if sentAs?.village && !sentAs.alarm && sent.state !== 'refused'}<OwnReport {desk} {sent} />{/if}
+    {#if sentAs?.village && !sentAs.alarm && sent.state !== 'refused'}<OwnReport {desk} {sent} dropped={close} />{/if}
     <p>{say('phone.report.110')}</p>
     {#if raised?.chase?.witnessed}<WayRow {desk} incident={raised} reporter />{/if}
     {#if raised && asksLastSeen(raised) && !raised.last_seen}

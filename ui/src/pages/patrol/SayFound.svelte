@@ -6,11 +6,10 @@
   const ownFinds = ({ incident: i, me }: Task) => (i.end_requests ?? []).filter((q) => q.field && (!q.by || q.by === me));
 
   /** "Found" is a button for the leader and the police. Volunteers say it in QuickClue. */
-  export function maySayFound(task: Task): boolean {
-    const { desk, incident: i } = task;
-    const said = waiting(ownFinds(task)).length > 0 || Boolean(onItsWay(desk.outbox.items, i.id, 'found_reported'));
-    return !said && Boolean(i.chase && i.may?.includes('found_reported')) && (task.leads || has(desk.session.person, policeRoles));
-  }
+  export const findsByButton = ({ desk, incident: i, leads }: Task): boolean =>
+    Boolean(i.chase && i.may?.includes('found_reported')) && (leads || has(desk.session.person, policeRoles));
+
+  export const hasSaidFound = (task: Task): boolean => waiting(ownFinds(task)).length > 0 || Boolean(onItsWay(task.desk.outbox.items, task.incident.id, 'found_reported'));
 </script>
 
 <script lang="ts">

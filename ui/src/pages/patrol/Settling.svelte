@@ -2,7 +2,7 @@
   import { isDone } from '../../lib/incident/requiredsteps';
   import { clock } from '../../lib/time/clock.svelte';
   import { outgoing, withOutgoing } from '../../lib/talk/conversation.svelte';
-  import { lackingEvidence, stepsFor, wayTo } from '../../lib/incident/outcomes';
+  import { lackingEvidence, stepsFor, wayTo, type Way } from '../../lib/incident/outcomes';
   import { openReferrals } from '../../lib/incident/village';
   import { visitWords } from '../../words/conversation';
   import { alongWords } from '../../words/outcomes';
@@ -10,17 +10,38 @@
   import { roleName, roleWords } from '../../words/roles.svelte';
   import { chosen, say, type Key } from '../../words/words.svelte';
   import AskMediator, { mayAskMediator } from './AskMediator.svelte';
-  import { agreed, closesUponAnswer, hasUnsentOutcome, heldFor, isFinished, redoes, reportedOutcome, sendUnlessUndone, settles, withUnsent } from './closing.svelte';
+  import { agreed, closesUponAnswer, hasUnsentOutcome, isFinished, redoes, reportedOutcome, sendOutcome, settles, withUnsent } from './closing.svelte';
   import Closing from './Closing.svelte';
+  import { isTakingBack } from './slips';
   import type { Sheet, Task } from './task.svelte';
 
   /** How this person reports his work next: with an outcome that closes it, a step, or a word to the desk. */
   export function reportOf({ desk, incident, category }: Task): [Sheet, Key] {
-    if (settles(desk, incident)) return ['outcome', 'village.done'];
+    if (settles(desk, incident)) return ['outcome', 'work.end'];
     const i = withUnsent(desk, incident);
     const begun = Boolean(i.steps?.length) && !i.lacks?.some((m) => m.startsWith('step: '));
     return !begun && stepsFor(i, category, desk.session.person?.roles).some((s) => !isDone(i, s)) ? ['step', 'patrol.did'] : ['word', 'patrol.word'];
   }
+
+  /** The outcome that the matter is heading for: the department's, or the agreement of a quarrel unless a step has failed. */
+  function proposedOutcome({ desk, incident, category, part }: Task): { code: string; way: Way } | undefined {
+    const i = withUnsent(desk, incident);
+    const failed = category?.steps?.some((row) => i.steps?.some((s) => s.step === row.id) && !isDone(i, row));
+    const mediates = !failed && (i.offered || (part.assigned && !i.claimed));
+    const answered = i.offered ? undefined : openReferrals(i).find((d) => d.leads)?.done;
+    const code = closesUponAnswer(desk, i) ? answered : mediates ? category?.codes?.find((c) => c.id === agreed)?.id : undefined;
+    return code ? { code, way: wayTo(code, i, category, desk.session.person?.roles) } : undefined;
+  }
+
+  /** That outcome, if the big button reports it. */
+  function oneTouchOutcome(task: Task): ReturnType<typeof proposedOutcome> {
+    const proposed = proposedOutcome(task);
+    const lacks = proposed?.way.barred ?? proposed?.way.first ?? lackingEvidence(withUnsent(task.desk, task.incident))[0];
+    return lacks ? undefined : proposed;
+  }
+
+  /** Whether the big button opens the outcomes, so that 更多 need not. */
+  export const endsInView = (task: Task): boolean => !oneTouchOutcome(task) && !(proposedOutcome(task)?.way.barred && mayAskMediator(task.desk, task.incident));
 </script>
 
 <script lang="ts">
@@ -29,28 +50,22 @@
 
   const { desk, incident, category } = $derived(task);
   const i = $derived(withUnsent(desk, incident));
-  const held = $derived(heldFor(desk, i.id));
-  const left = $derived((clock.now, held ? Math.max(1, Math.ceil((held.until - Date.now()) / 1000)) : 0));
   /** An announced visit that is still ahead. */
   const visit = $derived(i.conversations?.map((c) => withOutgoing(c, outgoing(desk.outbox.items, c)).visit).find((at) => at && Date.parse(at) > clock.now));
   const referrals = $derived(i.offered ? [] : openReferrals(i));
   const closes = $derived(closesUponAnswer(desk, i));
-
-  const mediates = $derived(i.offered || (task.part.assigned && !i.claimed));
-  /** The outcome of the big button: the department's, or the agreement of a quarrel. */
-  const code = $derived(closes ? referrals.find((d) => d.leads)?.done : mediates ? category?.codes?.find((c) => c.id === agreed)?.id : undefined);
-  const way = $derived(code ? wayTo(code, i, category, desk.session.person?.roles) : undefined);
-  const ready = $derived(Boolean(way && !way.barred && !way.first && !lackingEvidence(i).length));
-  const outcome = $derived(codeWords(category, code ?? ''));
+  const proposed = $derived(proposedOutcome(task));
+  const way = $derived(proposed?.way);
+  const ready = $derived(oneTouchOutcome(task));
+  const outcome = $derived(codeWords(category, proposed?.code ?? ''));
 
   function settle(): void {
-    if (code && way) sendUnlessUndone(desk, i.id, outcome, [...way.along, { kind: 'feedback', words: outcome, done: code }]);
+    if (ready) void sendOutcome(desk, i.id, [...ready.way.along, { kind: 'feedback', words: outcome, done: ready.code }]);
   }
 </script>
 
-{#if held}
-  <p role="status"><span><strong>{say('work.held', { what: held.what })}</strong>{#if held.ends && visit}<br />{say('work.held.visit', { time: visitWords(visit, clock.now) })}{/if}</span></p>
-  <button type="button" class="big figures" onclick={held.undo}>{say('patrol.undo', { n: left })}</button>
+{#if isTakingBack(desk, i.id)}
+  <!-- Slip says that it waits. Another outcome could reach a matter that is still closed. -->
 {:else if isFinished(desk, incident)}
   <Closing {desk} byDesk={redoes(desk, i)} unsent={hasUnsentOutcome(desk, i)} />
 {:else}
@@ -68,8 +83,9 @@
   <AskMediator {desk} incident={i} needed={Boolean(way?.barred)} />
   {#if way?.barred && mayAskMediator(desk, i)}
     <button type="button" class="act big" onclick={() => void desk.do(i.id, { kind: 'mediator_asked' })}>{say('work.mediator')}</button>
-  {:else if ready && way}
-    <button type="button" class="act big" onclick={settle}>{closes ? say('work.close', { outcome }) : say('work.agreed')} <small>{alongWords(way, category)}</small></button>
+  {:else if ready}
+    {#if visit}<p class="quiet">{say('work.ends.visit', { time: visitWords(visit, clock.now) })}</p>{/if}
+    <button type="button" class="act big" onclick={settle}>{closes ? say('work.close', { outcome }) : say('work.agreed')} <small>{alongWords(ready.way, category)}</small></button>
   {:else if task.works}
     {@const [sheet, name] = reportOf(task)}
     {@const others = Boolean(way?.barred) || (referrals.length > 0 && !closes)}

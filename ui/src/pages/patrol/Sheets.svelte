@@ -9,7 +9,6 @@
   import Messages from '../../parts/Messages.svelte';
   import Navigate from '../../parts/Navigate.svelte';
   import Nearby from '../../parts/Nearby.svelte';
-  import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Photo from '../../parts/Photo.svelte';
   import ReferForm from '../../parts/ReferForm.svelte';
   import Responders from '../../parts/Responders.svelte';
@@ -18,6 +17,7 @@
   import Voice from '../../parts/Voice.svelte';
   import Written from '../../parts/Written.svelte';
   import Lead from '../../team/Lead.svelte';
+  import People from '../../team/People.svelte';
   import { declineReasons, reasonWords } from '../../words/phrases';
   import { say, type Key } from '../../words/words.svelte';
   import Cannot from './Cannot.svelte';
@@ -37,8 +37,8 @@
   const { task }: { task: Task } = $props();
 
   const titles: Record<Exclude<Sheet, 'seen' | 'unseen' | 'outcome' | 'cannot'>, Key> = {
-    details: 'sheet.details', messages: 'sheet.messages', people: 'sheet.people', lead: 'team.title', way: 'sheet.way', timer: 'checkin.title',
-    ground: 'covered.label', timeline: 'dispatch.timeline', found: 'ending.ask.found', decline: 'patrol.decline.why', stop: 'team.stop',
+    details: 'sheet.details', messages: 'sheet.messages', people: 'sheet.people', way: 'sheet.way', timer: 'checkin.title',
+    ground: 'covered.label', found: 'ending.ask.found', decline: 'patrol.decline.why', stop: 'team.stop',
     step: 'patrol.did', word: 'patrol.word', hazard: 'found.raise', refer: 'refer.button', department: 'refer.title',
   };
 
@@ -82,16 +82,16 @@
         {:else if sheet === 'messages'}<Messages {desk} incident={i} />
         {:else if sheet === 'people'}
           <SupportCalls {desk} incident={i} all />
-          <Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />
+          {#if !task.over}<Lead {desk} incident={i} map={task.map} />{/if}
+          {#if i.timeline && !task.tabbed}<div class="people"><People {desk} incident={i} /></div>
+          {:else if !task.tabbed}<Responders people={i.responders ?? []} wanted={i.alarm.open ? i.wanted - i.coming : 0} />{/if}
           {#if i.alarm?.open && !task.over}<Colleagues {desk} names={task.names} incident={i} />{/if}
           <CheckIn {desk} incident={i} />
-        {:else if sheet === 'lead'}<Lead {desk} incident={i} map={task.map} />
         {:else if sheet === 'way'}
           {#if (task.step === 'accepted' || task.step === 'en_route') && i.may?.includes('travel_chosen')}<TravelChoice {desk} incident={i} />{/if}
           <Navigate place={task.goal ?? i.place} />
         {:else if sheet === 'timer'}<SetTimer {desk} incident={i} done={close} />
         {:else if sheet === 'ground'}<MarkGround {desk} incident={i} done={close} />
-        {:else if sheet === 'timeline'}<PagedTimeline {desk} incident={i} turns={i.turns} />
         {:else if sheet === 'found'}<StepBar><button type="button" class="act big" data-first onclick={found}>{say('ending.yes.found')}</button></StepBar>
         {:else if sheet === 'decline'}
           <StepBar>{#each declineReasons as r (r)}<button type="button" onclick={() => task.go('declined', r)}>{reasonWords(r)}</button>{/each}</StepBar>
@@ -119,6 +119,9 @@
   .talk {
     gap: 0;
     height: 66vh;
+  }
+  .people > :global(.frame.phone) {
+    flex: none;
   }
   .note {
     white-space: pre-line;

@@ -1,13 +1,14 @@
 <script lang="ts">
-  import { sentSteps } from '../../lib/duty/ownactions';
+  import { isUnsent, sentSteps, sentTo } from '../../lib/duty/ownactions';
   import { isCommitted } from '../../lib/incident/participation';
-  import { isAskedToMediate, openReferrals } from '../../lib/incident/village';
+  import { isAskedToMediate } from '../../lib/incident/village';
   import { clock } from '../../lib/time/clock.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { askedWords } from '../../words/village';
   import { say } from '../../words/words.svelte';
-  import { heldFor, isFinished, sendUnlessUndone } from './closing.svelte';
+  import { isFinished } from './closing.svelte';
   import Settling from './Settling.svelte';
+  import { sendTogether } from './slips';
   import SupportButton from './SupportButton.svelte';
   import type { Task } from './task.svelte';
 
@@ -23,9 +24,7 @@
   /** The village may be told anew after it handed the matter up. */
   const told = $derived(i.turns?.filter((t) => t.first).pop()?.at ?? '');
   const handed = $derived(part.step === 'released' && (i.mine?.at ?? '') > told);
-  const held = $derived(Boolean(heldFor(desk, i.id)));
-  /** A department has answered, and the answer may be wrong. */
-  const disputes = $derived(taken && !i.offered && openReferrals(i).some((d) => d.step === 'answered'));
+  const handing = $derived(sentTo(desk, i.id, ['returned']).some(isUnsent));
 </script>
 
 {#if taken}<Settling {task} />
@@ -36,7 +35,7 @@
   <button type="button" class="act big" disabled={Boolean(taking)} onclick={() => void desk.do(i.id, { kind: 'accepted' })}>{say('village.take')}</button>
 {/if}
 {#if !isFinished(desk, i)}
-  {#if disputes}<button type="button" disabled={held} onclick={() => sendUnlessUndone(desk, i.id, say('work.unfixed'), [{ kind: 'returned', reason: 'unfixed' }])}>{say('work.unfixed')}</button>
-  {:else if taken || (i.offered && !(i.coming || handed))}<button type="button" disabled={held || awaitsFrame} onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
+  {#if task.disputes}<button type="button" disabled={handing} onclick={() => void sendTogether(desk, i.id, [{ kind: 'returned', reason: 'unfixed' }])}>{say('work.unfixed')}</button>
+  {:else if taken || (i.offered && !(i.coming || handed))}<button type="button" disabled={awaitsFrame} onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
 {/if}
 {#if taken && !task.paperwork}<SupportButton {desk} incident={i} />{/if}

@@ -3,6 +3,7 @@ import { bySeverity } from '../../lib/duty/alarms.svelte';
 import type { Shown } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { busyWith, isDeferred } from '../../lib/desk/deferral';
+import { ownStep } from '../../lib/duty/ownactions';
 import { numberOf } from '../../lib/incident/number';
 import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
 import { metresTo } from '../../lib/desk/where';
@@ -74,11 +75,26 @@ export function numbered(desks: Desk[], number: string): { desk: Desk; incident:
   return [...ringing, ...seen].find(({ incident }) => numberOf(incident) === number);
 }
 
-/** The next end of an alarm to show. Dismissing it does so for everybody on this phone. */
-export function ended(desks: Desk[]): { desk: Desk; ended: Ended } | undefined {
-  for (const desk of desks) if (desk.alarms.ended[0]) return { desk, ended: desk.alarms.ended[0] };
-  return undefined;
+interface EndedAt {
+  desk: Desk;
+  ended: Ended;
 }
+
+const endsOf = (desks: Desk[]): EndedAt[] => desks.flatMap((desk) => desk.alarms.ended.map((ended) => ({ desk, ended })));
+
+/** Whether the person may have set off: he said that he would, or was sent. So may he whose incident is not on the page. */
+function tookPart({ desk, ended }: EndedAt): boolean {
+  const i = desk.county.incidents.get(ended.incident);
+  if (!i || ended.into || ended.sent) return true;
+  const step = ownStep(desk, i);
+  return step ? step !== 'declined' : participationOf(i, desk.session.person?.id).assigned;
+}
+
+/** The next end of an alarm in which somebody took part. Dismissing it does so for everybody on this phone. */
+export const ended = (desks: Desk[]): EndedAt | undefined => endsOf(desks).find(tookPart);
+
+/** The ends of the other alarms, the latest last. */
+export const endedUnanswered = (desks: Desk[]): EndedAt[] => endsOf(desks).filter((e) => !tookPart(e));
 
 export function read(desks: Desk[], incident: string): void {
   for (const { alarms } of desks) for (const e of alarms.ended.filter((x) => x.incident === incident)) alarms.dismissEnded(e);

@@ -1,71 +1,31 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { Action, Category, Shown } from '../../lib/api/api';
 import { formatAffairs } from '../../lib/talk/conversation.svelte';
-import { isClosed } from '../../lib/incident/closed';
 import { isComplete } from '../../lib/incident/outcomes';
 import { participationOf, redoOf } from '../../lib/incident/participation';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { isAhead, isUnsent, sentTo } from '../../lib/duty/ownactions';
+import { sendTogether, stands } from './slips';
 
-// What ends a matter cannot be taken back once a station has it, so the phone holds it for a moment before it sends it.
+// How a worker reports an outcome, and what her phone shows until a station has closed the matter upon it.
 
-/** How long it is held, in ms. */
-const undoFor = 5_000;
-
-export interface Held {
-  /** What will be sent, in words. */
-  what: string;
-  /** It reports an outcome, which ends the work. */
-  ends: boolean;
-  /** By the device's clock. */
-  until: number;
-  undo: () => void;
-}
-
-const held = new SvelteMap<string, Held>();
 /** What was sent to close a matter upon a department's answer. The incident does not say whose word its outcome is. */
 const confirmed = new SvelteMap<string, Item>();
 const keyOf = (desk: Desk, incident: string): string => `${desk.session.person?.id ?? ''}/${incident}`;
 
-export const heldFor = (desk: Desk, incident: string): Held | undefined => held.get(keyOf(desk, incident));
-
-const namesPhoto = (a: Action): boolean => (a.kind === 'stepped' || a.kind === 'feedback') && Boolean(a.evidence?.some((e) => e.kind === 'photo'));
-
-/**
- * Sends actions in their order after the time to undo them, also if the sheet was left. A page that is hidden or left sends at once,
- * because its timers may never run again. The photo goes with the action that names it, and `sent` is given the last item.
- */
-export function sendUnlessUndone(desk: Desk, incident: string, what: string, actions: Action[], photo?: Blob, sent?: (item: Promise<Item>) => void): void {
-  const key = keyOf(desk, incident);
-  if (held.has(key)) return;
-  const timer = setTimeout(send, undoFor);
-  document.addEventListener('visibilitychange', send);
-  window.addEventListener('beforeunload', send);
-  held.set(key, { what, ends: actions.some((a) => 'done' in a), until: Date.now() + undoFor, undo });
-
-  function undo(): void {
-    clearTimeout(timer);
-    document.removeEventListener('visibilitychange', send);
-    window.removeEventListener('beforeunload', send);
-    held.delete(key);
-  }
-
-  function send(): void {
-    undo();
-    const now = desk.county.incidents.get(incident);
-    if (now && isClosed(now)) return;
-    if (now && !now.alarm.open) desk.alarms.answered(incident); // reporting the work answers the order to do it
-    const last = actions.map((a) => desk.do(incident, a, namesPhoto(a) ? photo : undefined)).pop();
-    if (!last) return;
-    if (now?.mine?.closes) void last.then((item) => confirmed.set(key, item));
-    sent?.(last);
-  }
+/** Sends an outcome after the steps that it implies. The photo goes with the action that names it. */
+export function sendOutcome(desk: Desk, incident: string, actions: Action[], photo?: Blob): Promise<Item> {
+  const now = desk.county.incidents.get(incident);
+  if (now && !now.alarm.open) desk.alarms.answered(incident); // reporting the work answers the order to do it
+  const sent = sendTogether(desk, incident, actions, photo);
+  if (now?.mine?.closes) void sent.then((item) => confirmed.set(keyOf(desk, incident), item));
+  return sent;
 }
 
 /** The incident with the steps, the outcome and its evidence that this phone has sent and the frames may not show yet. */
 export function withUnsent(desk: Desk, i: Shown): Shown {
-  const ahead = (item: Item): boolean => item.state !== 'refused' && isAhead(desk, item);
+  const ahead = (item: Item): boolean => stands(desk, item) && isAhead(desk, item);
   const steps = sentTo(desk, i.id, ['stepped']).filter(ahead).map(({ body, made }) => ({ step: body.step, result: body.result ?? '', at: new Date(made).toISOString() }));
   const feedback = sentTo(desk, i.id, ['feedback']).filter(ahead).pop()?.body;
   const evidence = sentTo(desk, i.id, ['stepped', 'feedback']).filter(ahead).flatMap(({ body }) => body.evidence ?? []);
@@ -79,7 +39,7 @@ export const closesUponAnswer = (desk: Desk, i: Shown): boolean => Boolean(i.min
 /** Whether the person has reported an outcome from this page since the departments answered. */
 function hasConfirmed(desk: Desk, incident: string): boolean {
   const item = confirmed.get(keyOf(desk, incident));
-  return Boolean(item && item.state !== 'refused' && 'done' in item.body);
+  return Boolean(item && stands(desk, item) && 'done' in item.body);
 }
 
 const formatGrids = 15;

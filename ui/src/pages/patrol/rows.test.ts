@@ -24,7 +24,7 @@ describe('where an incident stands on the first page', () => {
     ['answered by a department', { mine: { step: 'accepted', closes: true } }, task('close', at(3, 9)), 'today', '部门已答复'],
     ['opened again', { ...again, status: 'reopened' }, undefined, 'today', '要重办，等乡镇安排'],
     ['opened again, and with somebody else', again, undefined, 'others', '正在重办，已另行安排'],
-    ['an alarm that lacks people', { mine: undefined, alarm: { open: true }, wanted: 3 }, undefined, 'alarms', '还需 2 人'],
+    ['an alarm that lacks people', { mine: undefined, alarm: { open: true }, wanted: 3 }, undefined, 'alarms', '还缺 2 人'],
   ])('%s', (_, more, due, group, words) => {
     expect(standingOf(matter(more), undefined, who, due, now)).toMatchObject({ group, words });
   });

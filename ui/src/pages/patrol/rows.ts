@@ -3,15 +3,15 @@ import { timeLeft } from '../../lib/time/clock.svelte';
 import type { Category, DueView, Person, Shown } from '../../lib/api/api';
 import { isOfDepartment, progressOf } from '../../lib/county/delivery';
 import { agoWords } from '../../lib/desk/where';
+import { isClosed } from '../../lib/incident/closed';
 import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
 import { departmentNews, isAskedOf, openReferrals } from '../../lib/incident/village';
-import { has, policeRoles } from '../../lib/session/session.svelte';
 import { dayOf, daysBetween, hourOf } from '../../lib/time/times';
 import { askedWords } from '../../words/village';
 import { say, sayName } from '../../words/words.svelte';
 
 /** In the order of the page. */
-export const groups = ['alarms', 'untaken', 'today', 'later', 'waiting', 'asked', 'village', 'others'] as const;
+export const groups = ['alarms', 'untaken', 'today', 'later', 'waiting', 'asked', 'village', 'ended', 'others'] as const;
 export type Group = (typeof groups)[number];
 
 export interface Standing {
@@ -46,7 +46,6 @@ const isAlarm = (i: Shown, category: Category | undefined): boolean => i.alarm.o
 
 function ownWords(i: Shown, who: Person | undefined): string {
   const { step, assigned } = participationOf(i, who?.id);
-  if (step === 'accepted' && has(who, policeRoles)) return say('stepped.accepted.police');
   return step ? sayName('stepped', step) : assigned ? say('phone.sent') : '';
 }
 
@@ -76,6 +75,7 @@ export function standingOf(i: Shown, category: Category | undefined, who: Person
   const referred = referredToMe(i);
   const age = agoWords(i.raised_at, now);
   if (i.mine?.raised && isOfDepartment(who) && !referred) return { group: 'asked', words: say(`deliver.${progressOf(i)}`) };
+  if (isClosed(i)) return { group: 'ended', words: say('phone.end.done') };
   if (isAlarm(i, category)) return standingOfAlarm(i, who, now);
   const redo = redoOf(i, who?.id);
   if (redo === 'waits') return { group: i.mine ? 'today' : 'others', words: say('redo.waits'), presses: Boolean(i.mine) };

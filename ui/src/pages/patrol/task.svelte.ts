@@ -2,7 +2,9 @@ import { answersProposal } from '../../bulletin/who';
 import type { Shown, Step } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { callerAt, callFor } from '../../lib/desk/support';
+import { metresTo, nearMetres } from '../../lib/desk/where';
 import { isComing, ownStep, sentTo } from '../../lib/duty/ownactions';
+import { pointOf } from '../../lib/geo/geo';
 import { isClosed } from '../../lib/incident/closed';
 import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
 import { openReferrals } from '../../lib/incident/village';
@@ -12,16 +14,20 @@ import { leads, leadsSearch } from '../../team/lead';
 import { Searcher } from '../../team/searcher.svelte';
 import { TeamMap } from '../../team/teammap.svelte';
 import { departments } from '../../words/roles.svelte';
+import { settles } from './closing.svelte';
 import { isPaperwork, isSmall } from './small';
 
 /** What can lie over an incident's screen. */
 export type Sheet =
-  | 'details' | 'messages' | 'people' | 'lead' | 'way' | 'timer' | 'ground' | 'timeline'
+  | 'details' | 'messages' | 'people' | 'way' | 'timer' | 'ground'
   | 'seen' | 'unseen' | 'found' | 'decline' | 'stop'
   | 'step' | 'word' | 'outcome' | 'hazard' | 'cannot' | 'refer' | 'department';
 
 /** The steps of a response, in their order. */
 export const steps = ['accepted', 'en_route', 'on_scene', 'released'] as const;
+
+/** The least height of the map's card that shows a map, in px. */
+const forMap = 230;
 
 /** Task is one person's part in the incident on his phone's screen, and what he has opened there. Create it while a component initialises. */
 export class Task {
@@ -29,6 +35,8 @@ export class Task {
   tab = $state<'map' | 'messages' | 'people'>('map');
   /** The map has been asked for, and takes the room of everything but the bar and the last row of buttons. */
   mapWanted = $state(false);
+  /** The height of the map's card, in px. */
+  room = $state(Infinity);
   /** A clue was sent, and no step has followed. */
   thanked = $state(false);
   readonly searcher: Searcher;
@@ -65,6 +73,11 @@ export class Task {
   });
   /** Where he is led, if not to the incident's place. */
   readonly goal = $derived.by(() => this.caller ?? this.searcher.goal);
+  /** His own position says that he is at his sector, or else at the incident's place. */
+  readonly there = $derived.by(() => {
+    const to = this.searcher.nearest ?? pointOf(this.goal ?? this.incident.place);
+    return to !== undefined && (metresTo(this.desk, to) ?? Infinity) < nearMetres;
+  });
 
   /** A small matter that he took in the village, also once a department or the township has it, or after handing up an answer. */
   readonly took = $derived.by(() => {
@@ -85,8 +98,9 @@ export class Task {
       sentTo(desk, i.id, [kind]).some((s) => s.state !== 'refused') || Boolean(i.timeline?.some((l) => l.kind === kind && l.by === me));
     return this.names && Boolean(i.timeline) && !this.works && !isClosed(i) && (this.over || this.step === 'released') && did('on_scene') && !did('feedback');
   });
+  readonly #withTownship = $derived(Boolean(this.incident.timeline) && !this.incident.in_village);
   /** A small matter that he reported and that is for others to settle. */
-  readonly onlyReported = $derived(Boolean(this.incident.mine?.raised) && isSmall(this.incident, this.category) && !this.incident.offered && !isCommitted(this.part));
+  readonly onlyReported = $derived(Boolean(this.incident.mine?.raised) && isSmall(this.incident, this.category) && !this.#withTownship && !this.incident.offered && !isCommitted(this.part));
   /** What somebody asked for on behalf of his own department, or what a department has, is not for him to answer, unless he is sent. */
   readonly answers = $derived.by(() => {
     const i = this.incident;
@@ -96,16 +110,28 @@ export class Task {
   });
   /** Who has it in hand may ask a department, as the station says. */
   readonly refers = $derived(!this.incident.timeline && isCommitted(this.part) && Boolean(this.incident.may?.includes('referred')) && departments().length > 0);
+  /** He takes and settles it as one of the village. */
+  readonly inVillage = $derived(!this.part.assigned && (this.took || (Boolean(this.incident.offered) && this.answers)));
+  /** A department has answered what he referred, and the answer may be wrong. */
+  readonly disputes = $derived(isCommitted(this.part) && !this.incident.offered && openReferrals(this.incident).some((d) => d.step === 'answered'));
+  /** Where his outcome closes the matter, he reports his way only if somebody counts the time until he arrives. */
+  readonly reportsWay = $derived(!settles(this.desk, this.incident) || (this.step !== 'on_scene' && Boolean(this.incident.clocks?.some((c) => c.name === 'arrive'))));
 
   /** He has it before him as a department's work, and is not sent there. */
   readonly forDepartment = $derived(this.answers ? undefined : this.referred);
   /** The screen is a card and its messages. An alarm's is a map. */
   readonly matter = $derived(Boolean(this.forDepartment) || (this.category !== undefined && !this.category.alarm && !this.incident.chase));
-  /** Who sees the whole of an alarm has its messages and people beside the map. */
-  readonly tabbed = $derived(!this.matter && (this.leads || Boolean(this.incident.timeline)));
+  /** A leader has the messages and the people beside the map. */
+  readonly tabbed = $derived(!this.matter && this.leads);
   readonly talks = $derived(hasMessages(this.desk, this.incident));
   /** A form needs the room that a matter's messages have otherwise. */
   readonly talksOnScreen = $derived(this.tabbed || (this.matter && !this.forDepartment && !answersProposal(this.incident)));
+  readonly cramped = $derived(this.room < forMap);
+  /** The one link above the map. Who reads everything has the messages there, and the timer behind 更多; others the other way round. */
+  readonly link = $derived.by(() => {
+    if (this.matter || this.over || this.cramped || (this.leads && this.searching)) return undefined;
+    return this.talks && !this.tabbed && this.incident.timeline ? 'messages' : 'timer';
+  });
 
   constructor(
     private readonly seat: () => Desk,

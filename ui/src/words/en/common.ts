@@ -120,7 +120,6 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'status.cancelled': 'Cancelled',
 
   'stepped.accepted': 'Accepted',
-  'stepped.accepted.police': 'Accepted',
   'stepped.declined': 'Cannot come',
   'stepped.en_route': 'On the way',
   'stepped.on_scene': 'On scene',

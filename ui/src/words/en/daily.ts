@@ -109,7 +109,7 @@ export const daily = {
   'village.take': 'I will see to it',
   'village.taken': 'Somebody is on it',
   'village.done': 'It is settled',
-  'village.said': 'Reported as settled; closed as soon as the police post has it',
+  'village.said': 'The outcome is reported; it ends as soon as the police post has it',
   'village.up': 'Hand it to the township',
   'village.up.why': 'Why the township? One touch hands it over',
   'village.up.other': 'Another reason',

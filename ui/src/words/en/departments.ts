@@ -5,6 +5,7 @@ export const departments = {
   'refer.why': 'What they are asked to do',
   'refer.please': 'Please look at it, and answer how it was settled',
   'refer.lead': 'It leads',
+  'refer.replaces': 'It is with {department}. Another choice replaces that',
   'refer.title': 'Departments',
   'refer.step.none': 'asked, not accepted yet',
   'refer.step.accepted': 'working on it',

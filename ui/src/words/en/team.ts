@@ -37,7 +37,6 @@ export const enTeam: Record<keyof typeof zhTeam, string> = {
   'team.does.searches': 'searching sector {name}',
   'team.does.coming': 'on the way, {n} min',
   'team.does.agreed': 'agreed, not set off',
-  'team.does.signed': 'accepted, not set off',
   'team.ring': 'Ring',
   'team.sectors': 'Sectors',
   'team.sector': 'Sector {name}',

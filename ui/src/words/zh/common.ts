@@ -119,7 +119,6 @@ export const zhCommon = {
   'status.cancelled': '已撤销',
 
   'stepped.accepted': '答应去',
-  'stepped.accepted.police': '已签收',
   'stepped.declined': '去不了',
   'stepped.en_route': '在路上',
   'stepped.on_scene': '已到场',
@@ -225,7 +224,7 @@ export const zhCommon = {
   'patrol.support.sent': '支援请求已发出',
   'patrol.support.going': '我去支援',
   'patrol.support.seen': '收到',
-  'patrol.undo': '撤回（{n} 秒）',
+  'patrol.undo': '按错了（{n} 秒）',
   'patrol.clue': '报线索',
   'patrol.clue.seen': '看到了',
   'patrol.clue.unseen': '这里没有',

@@ -109,7 +109,7 @@ export const daily = {
   'village.take': '我来办',
   'village.taken': '已有人接手',
   'village.done': '办好了',
-  'village.said': '已报办好，派出所站点收到后自动办结',
+  'village.said': '已报结果，派出所站点收到后自动结束',
   'village.up': '交给乡镇',
   'village.up.why': '为什么交给乡镇？点一下就交',
   'village.up.other': '其他原因',

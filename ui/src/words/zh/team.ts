@@ -36,7 +36,6 @@ export const zhTeam = {
   'team.does.searches': '在找 {name} 号片',
   'team.does.coming': '在路上，{n} 分钟到',
   'team.does.agreed': '答应去，还没出发',
-  'team.does.signed': '已签收，还没出发',
   'team.ring': '打电话',
   'team.sectors': '分片',
   'team.sector': '{name} 号片',

@@ -1,0 +1,63 @@
+import type { Action, Shown } from '../../lib/api/api';
+import type { Desk } from '../../lib/desk/desk.svelte';
+import { isUnsent, sentTo } from '../../lib/duty/ownactions';
+import { eventOf, incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+
+// An entry, a referral and an outcome are sent at once, and can be taken back. The station offers that for what it has;
+// this file is about what is still in the outbox.
+
+/** The data format from which on stations take these back. */
+const formatTakenBack = 16;
+/** What no station can take back stays on the phone for so many ms. */
+const heldFor = 5_000;
+
+/** The steps that were sent with an outcome. */
+const along = new WeakMap<Item, Item[]>();
+
+const namesPhoto = (a: Action): boolean => (a.kind === 'stepped' || a.kind === 'feedback') && Boolean(a.evidence?.some((e) => e.kind === 'photo'));
+
+const stationTakesBack = (desk: Desk, body: Item['body']): boolean => desk.county.knows(formatTakenBack) && !('kind' in body && body.kind === 'returned');
+
+/** Sends actions in their order, as one thing to take back. Resolves to the item of the last. */
+export async function sendTogether(desk: Desk, incident: string, actions: Action[], photo?: Blob): Promise<Item> {
+  const written = actions.map((a) => desk.do(incident, a, namesPhoto(a) ? photo : undefined));
+  const items = desk.outbox.items.slice(-actions.length);
+  const last = items[items.length - 1] as Item;
+  along.set(last, items.slice(0, -1));
+  if (!stationTakesBack(desk, last.body)) desk.outbox.hold(items, heldFor);
+  await Promise.all(written);
+  return last;
+}
+
+export function isSlip({ body }: Item): boolean {
+  if (!('kind' in body)) return false;
+  if (body.kind === 'feedback') return Boolean(body.done);
+  if (body.kind === 'replied') return body.step === 'answered';
+  return body.kind === 'referred' || (body.kind === 'returned' && body.reason === 'unfixed');
+}
+
+/** The latest of these that no station has answered. incident is an id, or incidentOf an alert. */
+export function unsentSlip(desk: Desk, incident: string): Item | undefined {
+  const actions = sentTo(desk, incident, ['feedback', 'replied', 'referred', 'returned']).filter(isSlip);
+  return [...desk.outbox.items.filter((item) => incidentOf(item.id) === incident), ...actions].filter(isUnsent).pop();
+}
+
+export const mayTakeBack = (desk: Desk, item: Item): boolean => !item.left || stationTakesBack(desk, item.body);
+
+/** Drops an unsent item. If a station may have it after all, it is sent and then taken back. */
+export function takeBack(desk: Desk, incident: string, item: Item): void {
+  if (item.left) void desk.do(incident, { kind: 'taken_back', event: eventOf(item.id) });
+  else for (const one of [...(along.get(item) ?? []), item].filter((x) => !x.left)) desk.outbox.drop(one.id);
+}
+
+/** Whether the person has pressed 按错了, and no station has answered yet. */
+export const isTakingBack = (desk: Desk, incident: string): boolean => sentTo(desk, incident, ['taken_back']).some(isUnsent);
+
+/** Whether an item was neither dropped, refused nor taken back. */
+export function stands(desk: Desk, item: Item): boolean {
+  const undoes = ({ body, state }: Item): boolean => state === 'taken' && 'kind' in body && body.kind === 'taken_back' && body.event === item.event;
+  return item.state !== 'refused' && desk.outbox.items.includes(item) && !desk.outbox.items.some(undoes);
+}
+
+/** Whether the station still offers to take something back. */
+export const isUndoable = (i: Shown, now: number): boolean => Boolean(i.undo?.some((u) => Date.parse(u.until) > now));
