@@ -5,7 +5,6 @@ import { detail, particulars, proposal, tab } from './column.js';
 import { press, sayWhere, select } from './desk.js';
 import { raise } from './front.js';
 import { message, openMessages } from './messages.js';
-import { more } from './phone.js';
 import { skipTo, stayAt } from './receipt.js';
 import { inSmallCounty, xinzhuang } from './seats.js';
 import { shot } from './shots.js';
@@ -129,7 +128,7 @@ inSmallCounty((seats) => {
     // He finds her.
     await stayAt(kiosk);
     await shot(wang, 'officer');
-    await more(wang, '找到了');
+    await touch(wang, '找到了');
     await touch(wang, '是，找到了');
     await reads(zhang, '请继续找：有人说找到了');
     await reads(rows(li), /^\s*现场说找到了.*还缺/);

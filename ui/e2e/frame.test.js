@@ -252,26 +252,26 @@ inSmallCounty((seats) => {
     for (const { id } of (await li.get('/v1/incidents?open=true')).incidents) await act(li, id, { kind: 'cancelled', reason: '误报' });
     const wang = await seats.phone('officer-wang', { at: { lon: 116.51, lat: 39.32 } });
     await wang.getByRole('button', { name: '使用设备定位' }).click();
+    const exactly = (name) => wang.getByRole('button', { name, exact: true });
 
     for (const [category, own] of [['fire', ['导航']], ['missing', ['找到了', '看到了']]]) {
       const id = await raise(category, { answers: category === 'missing' ? { person: '八十岁老汉，黑棉帽' } : {} });
       await act(zhou, id, { kind: 'accepted' });
       await wang.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
       for (const [step, next] of [['出发', '到了'], ['到了', '办完了']]) {
-        await button(wang, step).click();
-        await button(wang, next).waitFor();
+        await exactly(step).click();
+        await exactly(next).waitFor();
         await wang.reload(); // ends the seconds in which the step has 按错了
         await wang.getByRole('heading', { level: 1 }).click();
-        for (const [viewport, link] of [[{ width: 260, height: 563 }, '看地图'], [narrow.viewport, '消息']]) {
+        for (const viewport of [{ width: 260, height: 563 }, narrow.viewport]) {
           await wang.setViewportSize(viewport);
-          await assertFrame(wang, 'phone', [next, ...own, /^需要支援/].map((name) => button(wang, name)).concat(button(wang, link).or(button(wang, '消息'))));
+          await assertFrame(wang, 'phone', [...[next, ...own].map(exactly), button(wang, /^需要支援/)]);
           await shot(wang, `officer-${category}-${next}`);
           assert.ok((await countControls(wang.getByRole('main'))) <= 7, `${category} before ${next}: ${await wang.getByRole('main').innerText()}`);
         }
         const menu = await moreMenu(wang);
         assert.ok((await countControls(menu)) <= 5, `${category} before ${next}: ${await menu.innerText()}`);
         await button(wang, '导航').waitFor();
-        console.log('COUNT', category, next, await countControls(wang.getByRole('main')), await countControls(menu), await menu.innerText());
         await button(wang, '人和带队').click();
         await wang.getByRole('dialog').getByText('周敏').first().waitFor();
         await shot(wang, `officer-${category}-people`);
