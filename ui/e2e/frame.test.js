@@ -263,6 +263,7 @@ inSmallCounty((seats) => {
         await exactly(next).waitFor();
         await wang.reload(); // ends the seconds in which the step has 按错了
         await wang.getByRole('heading', { level: 1 }).click();
+        await button(wang, /^按错了/).waitFor({ state: 'detached' });
         for (const viewport of [{ width: 260, height: 563 }, narrow.viewport]) {
           await wang.setViewportSize(viewport);
           await assertFrame(wang, 'phone', [...[next, ...own].map(exactly), button(wang, /^需要支援/)]);

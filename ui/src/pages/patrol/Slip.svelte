@@ -37,7 +37,7 @@
 </script>
 
 <div>
-  {#if isTakingBack(desk, id)}<p role="status">{say('work.slip.waits')}</p>
+  {#if isTakingBack(desk, id)}<p role="status">{say('undo.unsent')}</p>
   {:else if unsent}
     <p>
       <span role="status">{say('work.slip.unsent', { what: what(unsent) })}</span>

@@ -1,6 +1,7 @@
 import type { Action, Shown } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { isUnsent, sentTo } from '../../lib/duty/ownactions';
+import { slipsOf } from '../../lib/incident/slips';
 import { eventOf, incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 
 // An entry, a referral and an outcome are sent at once, and can be taken back. The station offers that for what it has;
@@ -59,5 +60,5 @@ export function stands(desk: Desk, item: Item): boolean {
   return item.state !== 'refused' && desk.outbox.items.includes(item) && !desk.outbox.items.some(undoes);
 }
 
-/** Whether the station still offers to take something back. */
-export const isUndoable = (i: Shown, now: number): boolean => Boolean(i.undo?.some((u) => Date.parse(u.until) > now));
+/** Whether the station still offers to take something back, or is about to open the incident again. */
+export const isUndoable = (i: Shown, now: number): boolean => Boolean(i.undoing) || slipsOf(i, now).length > 0;

@@ -35,7 +35,6 @@ export const enWork: Record<keyof typeof zhWork, string> = {
   'work.along': 'Also records: {steps}',
   'work.first': 'First record "{step}"',
   'work.slip.unsent': '{what}: waiting to be sent',
-  'work.slip.waits': 'Not taken back yet: it will be once there is a link',
   'work.ends.visit': 'Ending it calls off the visit that you announced ({time})',
   'work.lacks': 'Before it can be closed: {what}',
   'work.lacks.step': 'record “{what}”',

@@ -81,7 +81,7 @@ export const zhPhone = {
   'phone.end.done': '已结束',
   'phone.end.found': '人找到了',
   'phone.end.stood_down': '报警已结束',
-  'phone.end.cancelled': '已结束：不用处理',
+  'phone.end.cancelled': '已结束，不用处理',
   'phone.end.registered': '调度员核实：不用处理',
   'phone.end.gone': '这件事不用您管了',
   'phone.end.police': '不用去了，已由民警处理',

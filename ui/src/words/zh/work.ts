@@ -34,7 +34,6 @@ export const zhWork = {
   'work.along': '同时记下：{steps}',
   'work.first': '先记“{step}”',
   'work.slip.unsent': '{what}：等着发出',
-  'work.slip.waits': '按错的那一步还没收回，连上就收回',
   'work.ends.visit': '结束后，约好的{time}上门就取消了',
   'work.lacks': '结束前还要{what}',
   'work.lacks.step': '记下“{what}”',
