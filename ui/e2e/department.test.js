@@ -220,7 +220,7 @@ test('whoever of the village has taken a fallen cable asks the power company him
   // That was the wrong one, which the next choice replaces.
   await worker.getByRole('button', { name: '按错了' }).waitFor();
   await worker.getByRole('button', { name: '办不了' }).click();
-  await worker.getByText(/另选一个，就不再请法院/).waitFor();
+  await worker.getByText(/已转给法院。另选一个，就换掉/).waitFor();
   await shot(worker, 'replaces');
   await worker.getByRole('button', { name: '供电所' }).click();
   await worker.getByRole('list', { name: '部门办理' }).getByText('已转交，等接单').waitFor();

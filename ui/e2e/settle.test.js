@@ -126,6 +126,19 @@ test('what the desk takes by telephone reaches the village, which settles it at 
   await button(worker, /^交给乡镇/).waitFor();
   assert.equal(await button(worker, /^请调解员/).count(), 0, 'the county has no mediator yet');
   await press(worker, '我再试试');
+
+  // She takes her outcome back after the post has closed the matter, and after a reload.
+  await button(worker, /^说和了/).click();
+  await worker.getByText('已结束', { exact: true }).waitFor();
+  await back(worker);
+  await worker.reload();
+  await onWatch(worker);
+  await worker.getByRole('region', { name: '刚结束的' }).getByRole('button', { name: /鸡进了菜园/ }).click();
+  await button(worker, '按错了').waitFor();
+  await look(worker, 'ended');
+  await press(worker, '按错了');
+  await button(worker, /^说和了/).waitFor();
+  assert.equal(await worker.getByText(/重办/).count(), 0);
   await button(worker, /^说和了/).click();
   await worker.getByText('已结束', { exact: true }).waitFor();
   await back(worker);
@@ -163,19 +176,7 @@ test('where the rules want a signed agreement she fetches a mediator, who writes
   await more(song, '记进展');
   await song.getByLabel(/做了什么/).fill('秋收后退回一垄');
   await press(song, '记下');
-
-  // He takes his outcome back after the post has closed the matter, and after a reload.
-  await press(song, '说和了');
-  await song.getByText('已结束', { exact: true }).waitFor();
-  await back(song);
-  await song.reload();
-  await onWatch(song);
-  await song.getByRole('region', { name: '刚结束的' }).getByRole('button', { name: /多种了一垄/ }).click();
-  await button(song, '按错了').waitFor();
-  await look(song, 'ended');
-  await press(song, '按错了');
   await button(song, '说和了').waitFor();
-  assert.equal(await song.getByText(/重办/).count(), 0);
 
   // After a mediation that failed, no outcome is proposed.
   for (const [result, next] of [['调解不成', '结束'], ['达成协议', '说和了']]) {

@@ -29,7 +29,6 @@
   /** 找到了 shares the row of the next step. */
   const finds = $derived(findsByButton(task));
   const size = $derived(finds ? 'upper' : 'big');
-  const reportsWay = $derived(!settles(desk, i) || (step !== 'on_scene' && Boolean(i.clocks?.some((c) => c.name === 'arrive'))));
   const reports = $derived(task.works && (done || (under && settles(desk, i)) || (step === 'on_scene' && !i.claimed)));
   const calls = $derived(sentTo(desk, i.id, ['support_requested']).length);
 

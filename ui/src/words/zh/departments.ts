@@ -5,7 +5,7 @@ export const departments = {
   'refer.why': '请对方做什么',
   'refer.please': '请查看处理，并答复结果',
   'refer.lead': '由它主办',
-  'refer.replaces': '已转给{department}。另选一个，就不再请{department}办',
+  'refer.replaces': '已转给{department}。另选一个，就换掉这一家',
   'refer.title': '部门办理',
   'refer.step.none': '已转交，等接单',
   'refer.step.accepted': '办理中',
