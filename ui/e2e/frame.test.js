@@ -236,7 +236,7 @@ inSmallCounty((seats) => {
     const where = /辛屯村西头 · 离您 3\d0 米 西/;
     await lin.getByRole('alertdialog').getByText(where).waitFor();
     await lin.getByRole('button', { name: '我去' }).click();
-    await assertFrame(lin, 'phone', [lin.getByRole('main').getByText(where)]);
+    await assertFrame(lin, 'phone', [lin.getByRole('main').getByText(where).last()]);
     await lin.getByText(/^步行 \d+ 分钟/).waitFor(); // she stands at the kiosk
     await shot(lin, 'landmark');
     const desk = await seats.desk();

@@ -323,8 +323,17 @@ test('one lamp goes to the power company by the rules, and others by her hand', 
   await press(worker, '已修复');
   await worker.getByText(/连上后自动结束/).waitFor();
   await look(worker, 'cut');
+
+  // What a station may have is sent, and then taken back.
+  await press(worker, '按错了');
+  await worker.getByText(/连上站点就发出/).waitFor();
   await county.begin(post);
   await county.begin('xinzhuang');
+  await until(async () => (await li.get(`/v1/incidents/${id}`)).timeline.some((l) => l.kind === 'taken_back'));
+  await worker.getByText(/已按“按错了”/).waitFor({ state: 'detached' });
+  await press(worker, '结束');
+  await worker.getByLabel(/做了什么/).fill('又换了开关');
+  await press(worker, '已修复');
   await until(async () => (await li.get(`/v1/incidents/${id}`)).status === 'resolved');
-  assert.equal((await li.get(`/v1/incidents/${id}`)).timeline.filter((l) => l.kind === 'feedback').length, 1, 'what was dropped was sent');
+  assert.equal((await li.get(`/v1/incidents/${id}`)).timeline.filter((l) => l.kind === 'feedback').length, 2, 'what was dropped was sent');
 });
