@@ -256,11 +256,11 @@ test('a call for support in a small matter rings at the desk, and comes first in
   await office.post(`/v1/incidents/${incident}/events`, { kind: 'assigned', person: officer.id });
   for (const kind of ['accepted', 'support_requested']) await officer.post(`/v1/incidents/${incident}/events`, { kind });
   await dispatch.mouse.move(0, 0); // no row is added or moved under the pointer
-  await select(dispatch, /矛盾纠纷/);
+  await select(dispatch, /吵架、闹纠纷/);
   await dispatch.getByText('王强请求支援，还没有人应答').waitFor();
   await dispatch.getByRole('alert').filter({ hasText: '王强 请求支援' }).waitFor();
   await dispatch.mouse.move(0, 0);
-  await dispatch.getByRole('region', { name: '警情队列' }).getByRole('listitem').first().filter({ hasText: '矛盾纠纷' }).waitFor();
+  await dispatch.getByRole('region', { name: '警情队列' }).getByRole('listitem').first().filter({ hasText: '吵架、闹纠纷' }).waitFor();
   await look(dispatch, 'support');
 });
 
