@@ -9,7 +9,7 @@
   import { lacksWords } from '../../words/outcomes';
   import { doneWords, spanWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { agreed, hasAgreement } from './closing.svelte';
+  import { agreed, hasAgreement, withUnsent } from './closing.svelte';
 
   // What was done about a task, and what is missing.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -17,7 +17,7 @@
   const category = $derived(desk.county.category(i.category));
   /** The big button says itself which steps it records. */
   const along = $derived(hasAgreement(i, category) ? wayTo(agreed, i, category, desk.session.person?.roles).along : []);
-  const lacks = $derived((i.lacks ?? []).filter((m) => !along.some((s) => m === `step: ${s.step}`)));
+  const lacks = $derived((withUnsent(desk, i).lacks ?? []).filter((m) => !along.some((s) => m === `step: ${s.step}`)));
   const unsent = $derived(sentTo(desk, i.id, ['stepped', 'feedback']).filter(isUnsent).pop());
 </script>
 
