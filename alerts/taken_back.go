@@ -2,7 +2,7 @@ package alerts
 
 import (
 	"slices"
-	"time"
+	"strings"
 )
 
 // A slip costs one touch. Taking it back is a fact, after which the history is folded anew without the slip. A fact never opens
@@ -27,9 +27,6 @@ func (*TakenBack) contents() contents { return contents{} }
 
 func (*TakenBack) apply(*Incident, Line, Ref) {} // see undoneBy
 
-// oneTouch is how shortly before an outcome the steps were made that a screen sent along with it.
-const oneTouch = 10 * time.Second
-
 // undoneBy returns the events that no longer count once l is added to i.
 func undoneBy(i *Incident, l *Line) []Hash {
 	if !l.Verdict.Accepted() {
@@ -48,16 +45,14 @@ func undoneBy(i *Incident, l *Line) []Hash {
 	return nil
 }
 
-// wentWith returns the events that stand or fall with a slip: the steps of an outcome, and the count of a verdict.
+// wentWith returns the events that stand or fall with a slip: the count of a verdict, and the steps that a screen sent with an
+// outcome. The client id of such a step is the outcome's, a dot and a number.
 func wentWith(i *Incident, slip *Line) (out []Hash) {
-	after := false
 	for k := range i.Log {
 		e := &i.Log[k].Event
-		switch {
-		case e.ID == slip.Event.ID:
-			after = true
-		case after && e.Kind == KindJudged && slip.Event.Kind == KindRated,
-			!after && e.Kind == KindStepped && slip.Event.Kind == KindFeedback && e.Actor == slip.Event.Actor && slip.Event.At.Sub(e.At).Abs() < oneTouch:
+		counts := e.Kind == KindJudged && slip.Event.Kind == KindRated && i.after(e.ID, slip.Event.ID)
+		along := e.Kind == KindStepped && e.Actor == slip.Event.Actor && strings.HasPrefix(e.Client, slip.Event.Client+".")
+		if counts || along {
 			out = append(out, e.ID)
 		}
 	}

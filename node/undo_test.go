@@ -174,6 +174,24 @@ func TestAnEntryIsTakenBackByItsAuthor(t *testing.T) {
 	})
 }
 
+func TestAnOutcomeIsTakenBackWithItsOwnStepsAlone(t *testing.T) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
+		quarrel := m.atKiosk(map[string]any{"category": "dispute", "answers": map[string]string{"blows": "no", "first": "village"}})
+		m.known(post, quarrel.id)
+		for _, action := range []map[string]any{
+			{"kind": "accepted"}, {"kind": "stepped", "step": "hear", "words": "两家都问过了"},
+			{"kind": "stepped", "step": "mediate", "result": "failed", "id": "end.0"}, {"kind": "feedback", "words": "调解不成", "done": "court", "id": "end"},
+		} {
+			m.decides(post, "grid-zhou", quarrel.id, action)
+		}
+		m.takesBack(post, "grid-zhou", quarrel.id, alerts.KindFeedback)
+		quarrel.shows(map[string]string{"status": "handling", "claimed": absent, "timeline": "调解不成…"})
+		if steps := quarrel.at(post).Steps; len(steps) != 1 || steps[0].Words != "两家都问过了" {
+			m.t.Errorf("the steps are %+v", steps)
+		}
+	})
+}
+
 func TestAVerdictIsLoweredAndNeverRaised(t *testing.T) {
 	inSmallCounty(t, postAndBox, func(m *mesh) {
 		kept, twin := m.atKiosk(map[string]any{"category": "public_facility"}), m.atKiosk(map[string]any{"category": "public_facility"})

@@ -187,12 +187,12 @@ export class Desk {
   }
 
   /** to is an incident's id, or incidentOf an alert of this page. */
-  do(to: string, action: Action, photo?: Blob, voice?: Blob): Promise<Item> {
+  do(to: string, action: Action, photo?: Blob, voice?: Blob, id = newID()): Promise<Item> {
     const reported = to.startsWith(incidentOf(''));
     const incident = (reported && this.outbox.items.find((x) => incidentOf(x.id) === to)?.incident) || to;
     // Whoever answers an alarm is asked for the device's position. The answer does not wait for it.
     if (this.page === 'patrol' && action.kind === 'accepted' && !reported && !this.county.incidents.get(incident)?.offered) this.own.follow();
-    return this.outbox.put(newID(), `/v1/incidents/${incident}/events`, action, photo, voice);
+    return this.outbox.put(id, `/v1/incidents/${incident}/events`, action, photo, voice);
   }
 
   /** Sends this person's own step. The record does not learn where somebody is who does not come. */

@@ -1,4 +1,5 @@
 import type { Action, Shown } from '../../lib/api/api';
+import { newID } from '../../lib/browser/ids';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { isUnsent, sentTo } from '../../lib/duty/ownactions';
 import { slipsOf } from '../../lib/incident/slips';
@@ -12,8 +13,8 @@ const formatTakenBack = 16;
 /** What no station can take back stays on the phone for so many ms. */
 const heldFor = 5_000;
 
-/** The steps that were sent with an outcome. */
-const along = new WeakMap<Item, Item[]>();
+/** An action and the steps that were sent with it. Their ids say so, also to a station that takes it back. */
+const together = (desk: Desk, id: string): Item[] => desk.outbox.items.filter((item) => item.id.startsWith(id));
 
 const namesPhoto = (a: Action): boolean => (a.kind === 'stepped' || a.kind === 'feedback') && Boolean(a.evidence?.some((e) => e.kind === 'photo'));
 
@@ -21,10 +22,10 @@ const stationTakesBack = (desk: Desk, body: Item['body']): boolean => desk.count
 
 /** Sends actions in their order, as one thing to take back. Resolves to the item of the last. */
 export async function sendTogether(desk: Desk, incident: string, actions: Action[], photo?: Blob): Promise<Item> {
-  const written = actions.map((a) => desk.do(incident, a, namesPhoto(a) ? photo : undefined));
-  const items = desk.outbox.items.slice(-actions.length);
+  const id = newID();
+  const written = actions.map((a, k) => desk.do(incident, a, namesPhoto(a) ? photo : undefined, undefined, k < actions.length - 1 ? `${id}.${k}` : id));
+  const items = together(desk, id);
   const last = items[items.length - 1] as Item;
-  along.set(last, items.slice(0, -1));
   if (!stationTakesBack(desk, last.body)) desk.outbox.hold(items, heldFor);
   await Promise.all(written);
   return last;
@@ -48,7 +49,7 @@ export const mayTakeBack = (desk: Desk, item: Item): boolean => !item.left || st
 /** Drops an unsent item. If a station may have it after all, it is sent and then taken back. */
 export function takeBack(desk: Desk, incident: string, item: Item): void {
   if (item.left) void desk.do(incident, { kind: 'taken_back', event: eventOf(item.id) });
-  else for (const one of [...(along.get(item) ?? []), item].filter((x) => !x.left)) desk.outbox.drop(one.id);
+  else for (const one of together(desk, item.id).filter((x) => !x.left)) desk.outbox.drop(one.id);
 }
 
 /** Whether the person has pressed 按错了, and no station has answered yet. */
