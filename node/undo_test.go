@@ -182,9 +182,9 @@ func TestAnOutcomeIsTakenBackWithItsOwnStepsAlone(t *testing.T) {
 			{"kind": "accepted"}, {"kind": "stepped", "step": "hear", "words": "两家都问过了"},
 			{"kind": "stepped", "step": "mediate", "result": "failed", "id": "end.0"}, {"kind": "feedback", "words": "调解不成", "done": "court", "id": "end"},
 		} {
-			m.decides(post, "grid-zhou", quarrel.id, action)
+			m.decides(post, "med-song", quarrel.id, action)
 		}
-		m.takesBack(post, "grid-zhou", quarrel.id, alerts.KindFeedback)
+		m.takesBack(post, "med-song", quarrel.id, alerts.KindFeedback)
 		quarrel.shows(map[string]string{"status": "handling", "claimed": absent, "timeline": "调解不成…"})
 		if steps := quarrel.at(post).Steps; len(steps) != 1 || steps[0].Words != "两家都问过了" {
 			m.t.Errorf("the steps are %+v", steps)
