@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { device } from './chromium.js';
 import { stations } from './county.js';
-import { press, sayWhere, select, send } from './desk.js';
+import { end, press, sayWhere, select, send } from './desk.js';
 import { matter } from './firstpage.js';
 import { choose } from './front.js';
 import { inCounty } from './incounty.js';
@@ -92,9 +92,7 @@ inCounty(stations, (here) => {
     assert.equal(await other.getByRole('alertdialog').count(), 0, 'an answered alarm does not come back');
 
     // An open alarm widens with time, to the phones and kiosks of the next tests.
-    await press(dispatch, '解除报警');
-    await dispatch.getByRole('dialog').getByRole('textbox').fill('人已找到');
-    await dispatch.getByRole('dialog').getByRole('button', { name: '确定' }).click();
+    await end(dispatch, '不用去人了', '人已找到');
     await kiosk.getByText('报警已解除').waitFor();
     await Promise.all([kiosk, patrol].map((page) => page.context().close()));
   });
@@ -145,7 +143,7 @@ inCounty(stations, (here) => {
     await narrow.getByRole('heading').first().waitFor();
     await fits(narrow, 'start');
     await dispatch.setViewportSize(phone.viewport);
-    await dispatch.getByText('未办结').first().waitFor();
+    await dispatch.getByText('未结束').first().waitFor();
     await fits(dispatch, 'dispatch');
     await narrow.context().close();
   });

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { deliveries } from './column.js';
-import { select } from './desk.js';
+import { callAgain, select } from './desk.js';
 import { agree, beFirst, enrolUpToBell, invite, phone } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { onDuty } from './seats.js';
@@ -235,16 +235,15 @@ test('the desk counts a push as reached only once it is answered, and is told wh
   await shot(dispatch, 'leaver');
   await dispatch.keyboard.press('Escape');
   const again = dispatch.waitForRequest((r) => r.postData()?.includes('"kind":"wave"'));
-  await press(dispatch, '再叫一遍');
+  await callAgain(dispatch);
   assert.equal((await again).postDataJSON().to.includes(leaver.person), false);
 
-  await dispatch.getByRole('button', { name: /高原.*推送答应去/ }).click();
-  await dispatch.getByRole('link', { name: '拨打 13800000003' }).waitFor();
+  await dispatch.getByRole('listitem').filter({ hasText: /高原.*推送答应去.*13800000003/ }).waitFor();
   await look(dispatch, 'desk');
   await dispatch.getByRole('button', { name: /^签收/ }).click(); // until then it would stand above everything
 
   await colleague.post(`/v1/incidents/${incident}/events`, { kind: 'stood_down', reason: '已送医' });
-  await dispatch.getByRole('button', { name: /未确认解除 ›$/ }).click();
+  await dispatch.getByRole('button', { name: /未确认结束 ›$/ }).click();
   await his.getByText('13800000003').waitFor(); // he may still be on his way
   await shot(dispatch, 'unconfirmed');
   await dispatch.keyboard.press('Escape');

@@ -119,7 +119,7 @@ inSmallCounty((seats) => {
   test('of sixty open incidents the desk lists its own twelve, and folds what the villages are settling', long, async () => {
     await fillCounty();
     desk = await seats.desk();
-    await queue(desk).getByRole('button', { name: '未办结 60' }).waitFor();
+    await queue(desk).getByRole('button', { name: '未结束 60' }).waitFor();
     await queue(desk).getByRole('button', { name: '村里自己在办 48 件', expanded: false }).waitFor();
     await shot(desk, 'busy-queue');
     assert.ok(await inView(fold(desk)));
@@ -235,7 +235,7 @@ inSmallCounty((seats) => {
     await desk.mouse.move(640, 360);
     await desk.reload();
     await onDuty(desk);
-    await queue(desk).getByRole('button', { name: '未办结 63' }).waitFor();
+    await queue(desk).getByRole('button', { name: '未结束 63' }).waitFor();
     await newest.waitFor();
     await showsNoIDs(desk);
     await desk.getByRole('button', { name: /^来电还没记完/ }).click();

@@ -117,9 +117,9 @@ test('the kiosk asks where and when after the alert, and the desk corrects it', 
   await tab(li, '分片');
   await detail(li).getByText(/辛屯南桥，按步行算/).waitFor();
   await shot(li, 'desk-ring');
-  await (await edit(li, '最后看到')).getByRole('combobox', { name: /^最后在哪里看到/ }).fill('河滩地头');
+  await (await edit(li)).getByRole('combobox', { name: /^最后在哪里看到/ }).fill('河滩地头');
   await shot(li, 'desk-correct');
-  await press(li.getByRole('dialog'), '从这里算起');
+  await press(li.getByRole('dialog'), '保存');
   await detail(li).getByText(/河滩地头，按步行算/).waitFor();
   await detail(li).getByText('范围从上报处算起').waitFor();
 });

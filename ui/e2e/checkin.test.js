@@ -135,7 +135,7 @@ inSmallCounty((seats) => {
     await liu.getByRole('alertdialog').locator('button.act').click();
     await helpers.getByText('刘洋').waitFor();
     await shot(desk, 'support-desk');
-    await desk.getByRole('button', { name: /^办结/ }).click();
+    await desk.getByRole('button', { name: /^结束/ }).click();
     await desk.getByRole('dialog').getByText('林晓 的求援还没处理完').waitFor();
     assert.ok(await desk.getByLabel('已确认人没事').evaluate((box) => box.validity.valueMissing));
     await desk.keyboard.press('Escape');

@@ -17,23 +17,19 @@ export async function timeline(page) {
   return region;
 }
 
-/** Opens 改 at 情况, 最后看到, 类别、地点, 回电号码 or 问答, and returns the dialog. */
-export async function edit(page, what) {
-  await press(page, '改');
-  const dialog = page.getByRole('dialog', { name: /^改：/ });
-  await dialog.getByRole('tab', { name: what }).click();
-  return dialog;
+/** Opens the sheet of all that was reported, and returns it. For somebody who can change nothing it is called 详情. */
+export async function edit(page) {
+  await press(page, '(改|详情)');
+  return page.getByRole('dialog', { name: /^(改|详情)：/ });
 }
 
-/** Opens 详情 and returns the dialog. */
-export async function particulars(page) {
-  await press(page, '详情');
-  return page.getByRole('dialog', { name: /^详情：/ });
-}
+/** The part of that sheet which is only read. */
+export const particulars = async (page) => (await edit(page)).getByRole('region', { name: '详情' });
 
 /** Opens the list of everybody who was called, and returns the dialog. */
 export async function deliveries(page) {
-  await (await tab(page, '人')).getByRole('button', { name: /(正在呼叫|没应答|没叫通|未确认解除|逐人送达) ›$/ }).click();
+  await tab(page, '人');
+  await press(page, '(逐人送达|逐人送达 ›|.*未确认结束 ›)');
   return page.getByRole('dialog', { name: '逐人送达' });
 }
 

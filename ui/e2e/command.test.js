@@ -120,9 +120,9 @@ test('an unknown command changes nothing, is explained, and stays', { timeout: 3
   // A command that needs more fields opens their form with the words filled in.
   await line(li).fill('E 已办好，当事人在场');
   await li.keyboard.press('Enter');
-  const form = li.getByRole('dialog', { name: '办结' });
+  const form = li.getByRole('dialog', { name: /^结束：/ });
   await form.waitFor();
-  assert.equal(await form.getByRole('textbox', { name: /^依据/ }).inputValue(), '已办好，当事人在场');
+  assert.equal(await form.getByRole('textbox', { name: /^说明/ }).inputValue(), '已办好，当事人在场');
   await li.keyboard.press('Escape');
 });
 

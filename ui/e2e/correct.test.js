@@ -21,12 +21,12 @@ inSmallCounty((seats) => {
   const one = (id) => li.get(`/v1/incidents/${id}`);
 
   async function correct({ category, place }, follows) {
-    await edit(desk, '类别、地点');
+    await edit(desk);
     if (category) await form().getByRole('combobox', { name: /^类别/ }).selectOption({ label: category });
     if (place) await form().getByRole('combobox', { name: /^地点/ }).fill(place);
     await form().getByText(follows).waitFor();
   }
-  const confirm = () => form().getByRole('button', { name: '确认更正' }).click();
+  const confirm = () => form().getByRole('button', { name: '保存' }).click();
 
   test('a call for help turns out to be illness: the first-aider hears it, is sent, and gets the corrected place', async () => {
     const { incident } = await li.post('/v1/alerts', { category: 'panic', place: xinzhuang });
@@ -69,12 +69,12 @@ inSmallCounty((seats) => {
     await lin.getByRole('button', { name: /韩村集市/ }).first().waitFor();
     assert.equal(await lin.getByText('这件事有更正').count(), 0);
 
-    await edit(desk, '类别、地点');
+    await edit(desk);
     await form().getByRole('button', { name: '地图上标' }).click();
     await form().getByRole('region', { name: '点一下，标出地点' }).click({ position: { x: 40, y: 120 } }); // 800 m west
     await form().getByText('已在路上的人会收到新地点').waitFor();
     await shot(desk, 'correct-pin');
-    const { y, height } = await form().getByRole('button', { name: '确认更正' }).boundingBox();
+    const { y, height } = await form().getByRole('button', { name: '保存' }).boundingBox();
     assert.ok(y + height < 700, 'the button is in view below the map');
     await confirm();
     await until(async () => (await one(incident)).place.lon < 116.515);

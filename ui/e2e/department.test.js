@@ -4,7 +4,7 @@ import { after, before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { press, select } from './desk.js';
+import { end, press, select } from './desk.js';
 import { matter } from './firstpage.js';
 import { choose } from './front.js';
 import { onDuty } from './seats.js';
@@ -119,10 +119,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await answer.getByText('换了灯泡和熔断器').waitFor();
   await answer.getByRole('button', { name: '看大图' }).waitFor();
   await shot(desk, 'desk');
-  await detail(desk).getByRole('button', { name: /^办结/ }).click();
-  const end = desk.getByRole('dialog');
-  await end.getByLabel(/^\s*结果/).selectOption({ label: '已修复' });
-  await end.getByRole('button', { name: '确定' }).click();
+  await end(desk, '已修复 ?经办人报的');
   await detail(desk).locator('.state').getByText('已办结', { exact: true }).waitFor();
 
   await power.getByText('已经办好了').waitFor();

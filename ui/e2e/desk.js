@@ -52,6 +52,21 @@ export async function press(page, name) {
   await shown.click();
 }
 
+/** Ends the incident for a reason, such as an outcome, 误报 or 不用去人了. */
+export async function end(page, reason, words) {
+  await press(page, '结束');
+  const dialog = page.getByRole('dialog', { name: /^结束：/ });
+  if (words) await dialog.getByRole('textbox').fill(words);
+  await dialog.getByRole('button', { name: new RegExp(`^${reason}`) }).click();
+  await dialog.waitFor({ state: 'detached' });
+}
+
+/** Calls once more all who have not answered. */
+export async function callAgain(page) {
+  await press(page, '叫人');
+  await page.getByRole('dialog', { name: /^叫人：/ }).getByRole('button', { name: /^没应答的/ }).click();
+}
+
 /** Types a place's name into a form's place field and picks the first match. */
 export async function sayWhere(form, name) {
   await form.getByRole('combobox', { name: /^地点/ }).fill(name);

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { device, open } from './chromium.js';
 import { deliveries, detail, edit, particulars, proposal, tab } from './column.js';
 import { County } from './county.js';
-import { button, press, sayWhere } from './desk.js';
+import { button, callAgain, press, sayWhere } from './desk.js';
 import { more } from './phone.js';
 import { more as onReceipt } from './receipt.js';
 import { shot } from './shots.js';
@@ -93,7 +93,7 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   await li.keyboard.press('d');
   const whom = li.getByRole('dialog', { name: /^派谁去？着火了 · 辛屯村/ });
   await whom.getByRole('checkbox', { name: /孙磊.*设备未连接/ }).waitFor();
-  await whom.getByText(/^需要：.*灭火/).waitFor();
+  await whom.getByText(/^还缺：.*灭火/).waitFor();
   await shot(li, 'whom');
   await li.keyboard.press('Enter');
   await wang.getByText('着火了').first().waitFor();
@@ -110,10 +110,10 @@ test('a reported alarm is selected, and two keys send the best candidate', { tim
   for (const name of ['孙磊', '陈亮']) await detail(li).getByRole('listitem').filter({ hasText: `派 ${name}` }).first().waitFor();
   assert.equal(await detail(li).getByRole('listitem').filter({ hasText: /^派警/ }).count(), 0);
 
-  // One touch calls again all who have not answered.
+  // All who have not answered are called again at once.
   await (await deliveries(li)).getByRole('button', { name: '点名呼叫林晓' }).waitFor();
   await li.keyboard.press('Escape');
-  await press(li, '再叫一遍');
+  await callAgain(li);
   await (await tab(li, '经过')).getByText(/^点名呼叫：.*孙磊.*林晓/).first().waitFor();
   await wang.context().close();
 });
@@ -123,7 +123,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   const number = await row(li, /走失人员/).getByText(/^#\d{4}$/).textContent();
   await row(li, /走失人员/).click();
   await detail(li).getByText('82 岁奶奶，灰布衫').first().waitFor();
-  const form = await edit(li, '情况');
+  const form = await edit(li);
   await form.getByLabel(/^走失的人/).fill('82 岁奶奶，灰布衫，左腿不便');
   await form.getByRole('button', { name: '保存' }).click();
   await detail(li).getByText('82 岁奶奶，灰布衫，左腿不便').first().waitFor();
@@ -190,11 +190,11 @@ test('a missing person is described, reported twice, said to be found by mistake
   await saysFound(wang);
   await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
   await shot(li, 'found-said');
-  await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
-  await li.getByRole('dialog', { name: /^找到了：走失人员/ }).getByLabel('已找到，平安').waitFor();
-  await li.keyboard.press('Enter');
+  await li.keyboard.press('e');
+  await li.getByRole('dialog', { name: /^结束：走失人员/ }).getByRole('button', { name: '已找到，平安' }).waitFor();
+  await li.keyboard.press('1');
   await detail(li).locator('.state').getByText('已办结').waitFor();
-  assert.equal(await (await button(li, '扩大')).count(), 0);
+  assert.equal(await (await button(li, '叫人')).count(), 0);
   await kiosk.getByRole('heading', { name: '人找到了，平安' }).waitFor();
   await Promise.all([kiosk, lin, wang].map((page) => page.context().close()));
 });
@@ -235,7 +235,7 @@ test('incidents to verify and to call about have lists of their own', { timeout:
   await queue(li).getByRole('searchbox').fill(number);
   await row(li, /其他 · 韩村村/).waitFor();
   await li.keyboard.press('Escape');
-  await queue(li).getByRole('button', { name: /^未办结/ }).click();
+  await queue(li).getByRole('button', { name: /^未结束/ }).click();
 });
 
 test('an alarm is never covered, moves no row under the pointer, and is announced', { timeout: 300_000 }, async () => {
@@ -268,11 +268,11 @@ test('an alarm is never covered, moves no row under the pointer, and is announce
 test('a refused action is explained, and its form reopens with the input', { timeout: 300_000 }, async () => {
   const { incident: id } = await ask('hancun-post', 'disp-li', '/v1/alerts', { category: 'service', place: { grid: 'hancun' }, source: 'counter', note: '问低保' });
   await row(li, /开证明、办医保补贴/).click();
-  await press(li, '撤销');
+  await press(li, '结束');
   await li.getByRole('dialog').getByRole('textbox').fill('当事人说不用了，改天再来');
   // Another dispatcher ends the incident at the same moment.
   await li.context().setOffline(true);
-  await li.getByRole('dialog').getByRole('button', { name: '确定' }).click();
+  await li.getByRole('dialog').getByRole('button', { name: /不用办了/ }).click();
   await add(id, 'disp-zhao', { kind: 'cancelled', reason: '重复' });
   await li.context().setOffline(false);
   const notice = li.getByRole('alert').filter({ hasText: '赵海' });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { device } from './chromium.js';
-import { button, listAll, press, sayWhere } from './desk.js';
+import { button, end, listAll, press, sayWhere } from './desk.js';
 import { choose as open } from './front.js';
 import { inCounty } from './incounty.js';
 import { receipt } from './receipt.js';
@@ -56,23 +56,20 @@ inCounty(['hancun-post'], (here) => {
     await status(li, '已签收');
 
     // Closing too early: the desk names the missing step before anything is typed, and opens its form.
-    await detail(li).getByText(/办结前还缺.*分别听取双方/).waitFor();
-    await press(li, '办结');
-    const end = li.getByRole('dialog');
-    await end.getByLabel(/^\s*结果/).selectOption({ label: '调解成功' });
-    await end.getByText('先要：分别听取双方').waitFor();
-    assert.equal(await end.getByRole('button', { name: '确定' }).count(), 0, 'nothing to press that would be refused');
-    await end.getByRole('button', { name: '记下“分别听取双方”' }).click();
-    await end.getByLabel(/^\s*说明/).fill('东家说雨天滴水，西家说房檐早就如此');
-    await end.getByRole('button', { name: '确定' }).click();
-    await detail(li).getByText(/办结前还缺/).waitFor({ state: 'detached' });
+    await detail(li).getByText(/前还缺.*分别听取双方/).waitFor();
+    await press(li, '结束');
+    const step = li.getByRole('dialog');
+    await step.getByRole('button', { name: /^调解成功 ?先要：分别听取双方/ }).click();
+    await step.getByLabel(/^\s*说明/).fill('东家说雨天滴水，西家说房檐早就如此');
+    await step.getByRole('button', { name: '确定' }).click();
+    await detail(li).getByText(/前还缺/).waitFor({ state: 'detached' });
     await status(li, '处置中');
-    await fill(li, '办结', { 结果: '当事人撤回', 依据: '双方自愿撤回' });
+    await end(li, '当事人撤回', '双方自愿撤回');
     await status(li, '已办结');
     await shot(li, 'dispatch-resolved');
 
     // Whoever resolved an incident cannot verify it; another dispatcher can.
-    await (await button(li, '重办')).waitFor();
+    await (await button(li, '按错了')).waitFor();
     assert.equal(await (await button(li, '核查')).count(), 0, 'who handled it is not offered to check it');
     const zhao = await at(here, 'disp-zhao', true);
     await choose(zhao);
@@ -95,8 +92,8 @@ inCounty(['hancun-post'], (here) => {
     await fill(caller, '记评价', { 满意: true }); // the neighbour's is the last, so the count follows
     await status(li, '已评判');
     await detail(li).getByText('满意 1 · 基本满意 1 · 不满意 0 · 不评价 0').waitFor();
-    await detail(li).locator('.state').getByText('待入记录').waitFor({ state: 'detached' }); // the buttons may move when this mark goes
-    await press(li, '归档');
+    assert.equal(await (await button(li, '归档')).count(), 0, 'a station does it');
+    const { token } = await (await li.request.post(here.county.at('hancun-post', '/v1/session'), { data: { person: 'disp-li' } })).json();
     await status(li, '已归档');
     await detail(li).locator('.state').getByText('待入记录').waitFor({ state: 'detached' });
     assert.doesNotMatch(await detail(li).innerText(), /text:/, 'what people wrote is still there');

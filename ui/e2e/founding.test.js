@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { detail, particulars, proposal, tab } from './column.js';
-import { press, sayWhere, select } from './desk.js';
+import { end, press, sayWhere, select } from './desk.js';
 import { raise } from './front.js';
 import { message, openMessages } from './messages.js';
 import { more } from './phone.js';
@@ -134,8 +134,7 @@ inSmallCounty((seats) => {
     await reads(zhang, '请继续找：有人说找到了');
     await reads(rows(li), /^\s*现场说找到了.*还缺/);
     await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
-    await detail(li).getByRole('button', { name: /^确认，结束搜寻/ }).click();
-    await li.getByRole('dialog').getByRole('button', { name: /^确认，结束搜寻/ }).click();
+    await end(li, '已找到，平安');
     await stayAt(kiosk);
     await status(li, '已办结');
     assert.ok(await inSight(detail(li).getByText(/^已找到，平安/).first()), 'the outcome comes first');

@@ -47,14 +47,14 @@ inSmallCounty((seats) => {
       rows.first().getByText('还没有民警去'),
       rows.nth(1).getByText(/林晓.*请求支援/),
       rows.filter({ hasText: '老人正要转账' }).getByText('还没签收'),
-      queue(desk).getByRole('button', { name: '未办结 43' }),
+      queue(desk).getByRole('button', { name: '未结束 43' }),
       queue(desk).getByRole('button', { name: /^还有 \d+ 件，都有人在办/ }),
       queue(desk).getByRole('button', { name: '村里自己在办 22 件' }),
       desk.getByRole('button', { name: '空闲警力 1 人' }),
       detail.getByRole('heading', { name: /疑似拐骗/ }),
       detail.getByText(description).first(),
       detail.getByRole('button', { name: /^派.*陈亮/ }),
-      detail.getByRole('button', { name: /^找到了/ }),
+      detail.getByRole('button', { name: /^结束/ }),
       detail.getByRole('tablist'),
     ];
     for (const viewport of [wide.viewport, { width: 1920, height: 1080 }]) {
@@ -216,7 +216,7 @@ inSmallCounty((seats) => {
     const desk = await seats.desk();
     await select(desk, /不经村里/);
     const detail = desk.getByRole('region', { name: '警情详情' });
-    await queue(desk).getByText('已报办完，等办结').waitFor();
+    await queue(desk).getByText('已报办完，等您结束').waitFor();
     await detail.getByRole('tab', { name: /^人/ }).click();
     await button(phone, '办完了').click();
     await detail.getByText('已离开').first().waitFor();

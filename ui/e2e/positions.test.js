@@ -17,8 +17,7 @@ inSmallCounty((seats) => {
     const [desk, phone] = [await seats.desk(), await seats.phone('vol-lin')];
     const detail = desk.getByRole('region', { name: '警情详情' });
     const chip = detail.getByRole('listitem').filter({ hasText: '林晓' });
-    // A good position's age and accuracy are shown in the opened row.
-    const opened = detail.getByRole('list', { name: '应答' });
+    const people = detail.getByRole('list', { name: '应答' });
     const caller = await seats.county.as('disp-zhao');
     const raise = (place) => caller.post('/v1/alerts', { id: randomUUID(), category: 'fire', place, source: 'phone' });
 
@@ -54,8 +53,8 @@ inSmallCounty((seats) => {
     await chip.getByText(/位置不明.*很不准，误差 1.5 公里/).waitFor();
     await shot(desk, 'positions-coarse');
     await phone.context().setGeolocation(north(2));
-    await chip.getByText(/\d 分钟/).click();
-    await opened.getByText('刚刚 · 误差 10 米').waitFor();
+    await chip.getByText(/\d 分钟/).waitFor();
+    await people.getByText('刚刚 · 误差 10 米').waitFor();
 
     // She has not said how she travels, so the slower is promised. Her phone and the desk agree.
     const minutes = async (by, n) => {
@@ -72,22 +71,22 @@ inSmallCounty((seats) => {
     await phone.reload();
     await onDuty(phone);
     await phone.context().setGeolocation(north(1.5, 20));
-    await opened.getByText('误差 20 米').waitFor();
+    await people.getByText('误差 20 米').waitFor();
     await showMap(phone);
     const tap = () => phone.locator('.leaflet-container').click({ position: { x: 16, y: 100 } });
     await tap();
     await phone.context().setGeolocation(north(1, 30));
-    await opened.getByText('误差 30 米').waitFor();
+    await people.getByText('误差 30 米').waitFor();
     await shot(phone, 'positions-device');
 
     await pressUnderName(phone, '手动设位置');
     await tap();
     await phone.getByText('位置：手动设定').waitFor();
-    await opened.getByText('手动设定').first().waitFor();
+    await people.getByText('手动设定').first().waitFor();
 
     // The reloaded phone remembers that she rides, and says so when she sets off again.
     await press(phone, '使用设备定位');
-    await opened.getByText('误差 30 米').waitFor();
+    await people.getByText('误差 30 米').waitFor();
     await caller.post(`/v1/incidents/${first.incident}/events`, { kind: 'cancelled', reason: '误报' });
     await raise({ lon: xinzhuang.lon, lat: north(0.55).latitude, words: '柴垛' });
     await alarm.getByText('骑车 2 分钟').waitFor();

@@ -5,7 +5,7 @@ import { allButColours, colours, inChinese, inEnglish, violations } from './axe.
 import { device, open } from './chromium.js';
 import { County } from './county.js';
 import { particulars, timeline } from './column.js';
-import { button, fromHeader, press } from './desk.js';
+import { button, end, fromHeader, press } from './desk.js';
 import { pressUnderName } from './firstpage.js';
 import { more, raise } from './front.js';
 import { shot } from './shots.js';
@@ -166,10 +166,7 @@ test('notes reach dispatchers and never the public side; the end reaches all who
 
   await queue(dispatch).getByRole('button', { name: /疑似拐骗/ }).click();
   await detail(dispatch).getByText(secret).first().waitFor();
-  await press(dispatch.page, '解除报警');
-  const decision = dispatch.page.getByRole('dialog');
-  await decision.getByRole('textbox').fill('人已找到');
-  await decision.getByRole('button', { name: '确定' }).click();
+  await end(dispatch.page, '不用去人了', '人已找到');
   await volunteer.page.getByRole('dialog', { name: '报警已解除' }).waitFor();
   await neighbour.page.getByRole('alertdialog').waitFor({ state: 'detached' });
   await kiosk.page.getByText('报警已解除').waitFor();
@@ -269,10 +266,7 @@ test('a dispatcher transfers an incident to another cell, which handles it to th
   await timeline(there.page);
   await detail(there).getByText('移交给：曹家务乡').first().waitFor();
   await shot(there.page, 'dispatch-transferred');
-  await press(there.page, '办结');
-  const end = there.page.getByRole('dialog');
-  await end.getByRole('textbox').fill('隐患已除');
-  await end.getByRole('button', { name: '确定' }).click();
+  await end(there.page, '现场处置完毕', '隐患已除');
   await detail(there).getByText('已办结').first().waitFor();
   await leave(kiosk, here, there);
 });

@@ -202,7 +202,7 @@ test('the township checks the quarrels at once, and nobody is called', { timeout
   await desk.getByText(/^不用打回访电话/).waitFor();
   await look(desk, 'no-call');
   await press(desk, '知道了');
-  await press(desk, /^未办结/);
+  await press(desk, /^未结束/);
 
   await li.post(`/v1/incidents/${unhappy}/events`, { kind: 'verified', passed: true });
   await until(async () => (await status(unhappy)) === 'reopened');

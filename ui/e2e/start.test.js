@@ -154,7 +154,7 @@ test('a phone shows one screen at a time', async () => {
   const page = await device(browser, { viewport: { width: 390, height: 844 } }, strangers);
   await page.goto(county.at('hancun-post', '/'));
   await page.getByRole('button', { name: '调度台', exact: true }).click();
-  await page.locator('iframe').and(page.getByTitle(/^调度台/)).contentFrame().getByText('未办结').waitFor();
+  await page.locator('iframe').and(page.getByTitle(/^调度台/)).contentFrame().getByText('未结束').waitFor();
   assert.equal(await page.locator('iframe:visible').count(), 1);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), 'the page is wider than the phone');
   await page.close();

@@ -4,7 +4,6 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import { isGood } from '../lib/geo/fix';
   import { clock } from '../lib/time/clock.svelte';
-  import CallLink from '../parts/CallLink.svelte';
   import FixNote from '../parts/FixNote.svelte';
   import { say } from '../words/words.svelte';
   import GiveSector from './GiveSector.svelte';
@@ -14,8 +13,8 @@
   const { desk, incident: i, detail, foot }: {
     desk: Desk;
     incident: Shown;
-    /** With it, a row opens the person's number and this. */
-    detail?: Snippet<[person: string]>;
+    /** Stands below what a person does, in place of the row's buttons. */
+    detail?: Snippet<[Participant]>;
     foot?: Snippet;
   } = $props();
 
@@ -24,7 +23,6 @@
   const matches = $derived(matchesOf(i, clock.now));
   const blind = $derived(!i.alarm.ended_at || i.support?.length ? waysOf(i).size : 0);
   const wanted = $derived(phone && i.alarm.open ? (i.wanted ?? 0) - (i.coming ?? 0) : 0);
-  let opened = $state<string>();
 </script>
 
 {#snippet row(p: Participant)}
@@ -33,34 +31,25 @@
   <span class="words">
     <span><strong>{p.name}</strong> {#if p.office}<span class="quiet">{p.office}</span>{/if}</span>
     <span class="quiet" class:calls={p.state === 'support'}>{p.doing} {#if fix && !isGood(fix, clock.now)}<FixNote {fix} />{/if}</span>
+    {@render detail?.(p)}
   </span>
 {/snippet}
 
 <!-- It scrolls, so keys have to reach it. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="frame" class:phone tabindex={detail ? undefined : 0}>
+<div class="frame" class:phone tabindex="0">
   {#if blind}<p class="notice" role="note">{say('desk.responder.blind', { n: blind })}</p>{/if}
   {#if people.length}
     <ul aria-label={say('dispatch.answers')}>
       {#each people as p, k (p.person || k)}
         <li>
-          {#if detail && p.person}
-            <button type="button" class="plain" aria-expanded={opened === p.person} onclick={() => (opened = opened === p.person ? undefined : p.person)}>{@render row(p)}</button>
-          {:else}
+          {@render row(p)}
+          {#if !detail}
             {@const match = matches.find((m) => m.person === p.person)}
-            {@render row(p)}
             {#if match}<GiveSector {desk} incident={i.id} {match} label={say('team.give', { name: match.sector.name })} />{/if}
             {#if p.phone && p.person !== desk.session.person?.id}<a href="tel:{p.phone}" aria-label="{say('team.ring')} {p.name}">{say('team.ring')}</a>{/if}
           {/if}
         </li>
-        {#if opened === p.person}
-          {@const fix = desk.county.positions.get(p.person)}
-          <li class="detail">
-            {#if p.phone}<CallLink number={p.phone} label="desk.responder.call" />{/if}
-            {#if fix}<FixNote {fix} />{/if}
-            {@render detail?.(p.person)}
-          </li>
-        {/if}
       {/each}
     </ul>
   {/if}
@@ -92,28 +81,11 @@
   .phone ul {
     grid-template-columns: 1fr;
   }
-  li,
-  button {
+  li {
     display: flex;
     align-items: center;
     gap: 0 10px;
     min-height: 50px;
-  }
-  button {
-    flex: 1;
-    padding: 2px 0;
-    color: inherit;
-    font-weight: 400;
-    text-align: left;
-    outline-offset: -3px;
-  }
-  .detail {
-    display: block;
-    grid-column: 1 / -1;
-    min-height: 0;
-    padding: 4px 12px;
-    border-radius: 12px;
-    background: var(--panel);
   }
   .words {
     display: flex;

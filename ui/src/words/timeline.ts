@@ -161,8 +161,8 @@ const aheadReason = 'ahead of whoever is looked for';
 export function lineDetail(line: Line, gridName: (id: string) => string, c?: Category, where = (p: Place) => placeWords(p, gridName)): string {
   const body = line.body ?? {};
   const parts = [text(body['words']), text(body['note']), text(body['number']), text(body['outside_number'])];
-  if (line.kind === 'resolved') parts.unshift(codeWords(wordedAt(c, line.at), text(body['code'])));
-  const outcome = (line.kind === 'feedback' || line.kind === 'replied') && body['done'] ? codeWords(wordedAt(c, line.at), text(body['done'])) : '';
+  const code = line.kind === 'resolved' ? body['code'] : (line.kind === 'feedback' || line.kind === 'replied') && body['done'];
+  const outcome = code ? codeWords(wordedAt(c, line.at), text(code)) : '';
   if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
   if (line.kind === 'messaged') parts.unshift(...letterFacts(body, Date.parse(line.at)));
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));

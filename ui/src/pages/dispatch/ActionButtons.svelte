@@ -25,7 +25,7 @@
   } = $props();
 
   /** The height of the longest menu, in pixels. */
-  const menuHeight = 290;
+  const menuHeight = 200;
 
   const next = $derived(stepOfOthers(i));
   const nextBy = $derived(desk.county.moves.find((m) => m.kind === next?.kind)?.by ?? []);

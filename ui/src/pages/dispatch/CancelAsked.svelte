@@ -4,8 +4,8 @@
   import { eventsOf, findsOf, waiting } from '../../lib/talk/endrequests';
   import { say } from '../../words/words.svelte';
   import StepCard from './StepCard.svelte';
-  import { may, type IncidentDialog } from './buttons';
-  import { foundCodes } from './facts';
+  import { may, mayEnd, type IncidentDialog } from './buttons';
+  import { keyOf } from './commands';
   import { isSaidFound } from './questions';
   import { foundWords } from './titles';
 
@@ -13,7 +13,6 @@
   const { desk, incident: i, open }: { desk: Desk; incident: Shown; open: (w: IncidentDialog) => void } = $props();
 
   const found = $derived(isSaidFound(i));
-  const search = $derived(foundCodes(desk.county.category(i.category)).length > 0);
   const words = $derived(i.cancel_reason && !['found', 'mistake'].includes(i.cancel_reason) ? i.cancel_reason : '');
   const title = $derived(found ? foundWords(desk, i) : words ? say('desk.cancel.said.words', { words }) : say('desk.cancel.said'));
 
@@ -22,11 +21,7 @@
 
 <StepCard label={say('desk.next')} {title}>
   {#snippet buttons()}
-    {#if found && may(i, 'resolved')}
-      <button type="button" class="act" onclick={() => open(search ? 'found' : 'resolved')}>{say('desk.found.confirm')} <kbd>E</kbd></button>
-    {:else if may(i, 'cancelled')}
-      <button type="button" class="act" onclick={() => open('cancelled')}>{say('dispatch.cancel')}</button>
-    {/if}
+    {#if mayEnd(i)}<button type="button" class="act" onclick={() => open('end')}>{say('desk.end.button')} <kbd>{keyOf('end')}</kbd></button>{/if}
     {#if may(i, 'end_declined')}<button type="button" class="plain" onclick={decline}>{say(found && i.alarm.open ? 'ending.decline.found' : 'ending.decline')}</button>{/if}
   {/snippet}
 </StepCard>

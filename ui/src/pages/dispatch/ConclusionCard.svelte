@@ -38,7 +38,7 @@
   {#if c.over}<p>{say('answer.over.more')}</p>{/if}
   {#snippet buttons()}
     {#if change}<button type="button" class="act" onclick={() => decide(change)}>{say('answer.confirm')}</button>
-    {:else if keep}<button type="button" class="act" onclick={() => act('correct')}>{say('answer.set')}</button>
+    {:else if keep}<button type="button" class="act" onclick={() => act('edit')}>{say('answer.set')}</button>
     {:else if c.ambulance}<button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'emergency_called', service: '120' })}>{say('kiosk.called.yes', { service: '120' })}</button>
     {:else if !takes}<button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'note', words: zh['answer.known'] })}>{say('app.ok')}</button>{/if}
     <!-- An alarm rings until it is taken, whatever else there is to do. -->

@@ -17,7 +17,6 @@
   const due = $derived(isClosed(i) ? undefined : i.steps?.[i.steps.length - 1]?.due);
 </script>
 
-{#if i.acknowledged && i.alarm.open}<p class="quiet">{say('escalation.acknowledged', { who: desk.county.nameOf(i.acknowledged.by) })}</p>{/if}
 {#if i.round}<p>{say('course.round', { n: i.round })}</p>{/if}
 {#if i.claimed && !isClosed(i)}<p>{say('course.claimed', { code: codeWords(wordedAt(category, timeOfLast(i, (body) => body['done'])), i.claimed) })}</p>{/if}
 {#if i.appointment}<p>{say('course.appointment', { time: spanWords(i.appointment.at, i.appointment.until, clock.now) })} <Written text={i.appointment.words} /></p>{/if}

@@ -5,10 +5,11 @@
   import { isGood } from '../../lib/geo/fix';
   import { distanceWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { bellWords, besideWords, callCounts, hasCall, isSilent, isUnconfirmed, mayBeNamed, reachOf, stateWords } from './rung';
+  import { may } from './buttons';
+  import { bellWords, besideWords, callCounts, callsByName, hasCall, isSilent, isUnconfirmed, mayBeNamed, reachOf, stateWords } from './rung';
 
   // The delivery status for each person. The station deletes it when the incident is archived.
-  const { desk, incident: i, call }: { desk: Desk; incident: Shown; /** while people can be called */ call: ((person: string) => void) | undefined } = $props();
+  const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
   const county = $derived(desk.county);
   const deliveries = $derived(county.deliveryStatuses.get(i.id));
@@ -17,6 +18,11 @@
   const unreached = $derived(deliveries?.people.filter((p) => reachOf(p) === 'missed') ?? []);
   const unconfirmed = $derived(over ? called.filter(isUnconfirmed) : []);
   const counts = $derived(callCounts(deliveries?.people ?? []));
+  const calls = $derived(!over && may(i, 'wave'));
+
+  function call(person: string): void {
+    for (const wave of callsByName(i, [person])) void desk.do(i.id, wave);
+  }
 </script>
 
 {#if deliveries && (deliveries.people.length || i.alarm)}
@@ -36,7 +42,7 @@
     </thead>
     <tbody>
       {#each deliveries.people as p (p.person)}
-        {@const toRing = over ? p.answer && unconfirmed.includes(p) : call && isSilent(p)}
+        {@const toRing = over ? p.answer && unconfirmed.includes(p) : isSilent(p)}
         {@const number = toRing ? county.person(p.person)?.phone : undefined}
         <tr class:missing={reachOf(p) === 'missed' || unconfirmed.includes(p)}>
           <th scope="row">
@@ -49,7 +55,7 @@
             <span class="quiet">{besideWords(p).join(' · ')}</span>
             {#if county.people.hasLeft(p.person)}
               <span class="quiet">{say('delivery.left')}</span>
-            {:else if call && isSilent(p) && mayBeNamed(county, i, p.person)}
+            {:else if calls && isSilent(p) && mayBeNamed(county, i, p.person)}
               <button type="button" onclick={() => call(p.person)} aria-label={say('delivery.call.who', { who: county.nameOf(p.person) })}>{say('delivery.call')}</button>
             {/if}
             {#if hasCall(p)}

@@ -87,7 +87,7 @@
 {#key id}
   <div class="columns" bind:clientWidth={width}>
     <div class="column main">
-      <Head {desk} incident={i} {shortfall} {stuck} {merge} {show} more={() => act('particulars')} />
+      <Head {desk} incident={i} {shortfall} {stuck} {merge} {show} more={() => act('edit')} />
       <NextStep {desk} incident={i} {candidates} {shortfall} {aside} {map} {act} {send} {step} {show} />
       {#if !beside && open !== 'messages' && awaitsReply(i)}<button type="button" class="waits" onclick={() => (picked = 'messages')}>{say('desk.reporter.waits')}</button>{/if}
       <div class="tabbed">
@@ -95,7 +95,7 @@
           {#if open === 'people' && category?.test}
             <TestSheet {desk} incident={i} />
           {:else if open === 'people'}
-            <Reach {desk} incident={i} />
+            <Reach {desk} incident={i} list={() => act('deliveries')} />
           {:else if open === 'messages'}
             <Messages {desk} incident={i} />
           {:else if open === 'sectors'}

@@ -186,8 +186,9 @@
     // During a call, letters that miss the form must not act on the incident behind it.
     if (!id || (selection.calling && id !== 'close' && id !== 'find')) return;
     e.preventDefault();
-    // A single key must not mute the desk: it opens the command line, and Enter confirms.
+    // A single key must not mute the desk: it opens the command line, and Enter confirms. A note is typed there too.
     if (id === 'mute') line = keyOf(id);
+    else if (id === 'note') line = `${keyOf(id)} `;
     else run(id);
   }
 </script>
@@ -235,7 +236,7 @@
 </div>
 
 {#if actions.dialog && chosen}
-  <IncidentDialogs {desk} incident={chosen} dialog={actions.dialog} {candidates} other={actions.otherID} step={actions.stepID} open={step} {send} {close} />
+  <IncidentDialogs {desk} incident={chosen} dialog={actions.dialog} {candidates} other={actions.otherID} step={actions.stepID} open={step} {merge} {send} {close} />
 {/if}
 {#if dutyDialog}<DutyDialogs {desk} {board} which={dutyDialog} {choose} close={() => (dutyDialog = undefined)} />{/if}
 

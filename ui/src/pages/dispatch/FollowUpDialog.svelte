@@ -15,13 +15,13 @@
   const { desk, incident: i, calls, close }: { desk: Desk; incident: Shown; calls: boolean; close: () => void } = $props();
 
   // svelte-ignore state_referenced_locally
-  const draft = new Draft<FollowUp>(`${calls ? 'call' : 'verdicts'}.${i.id}`, { call: '', words: '', verdicts: {} });
+  const draft = new Draft<FollowUp>(`${calls ? 'call' : 'verdicts'}.${i.id}`, { call: '', words: '', verdicts: {}, rest: false });
   const form = draft.value;
 
   const merged = $derived(allMergedInto(i.id, [...desk.county.incidents.values()]));
   const parties = $derived(unratedParties(i, merged));
   const hasVerdict = $derived(!!i.ratings?.length || parties.some((party) => form.verdicts[party]?.satisfaction));
-  const mayCount = $derived(hasVerdict && (calls || i.waiting === 'follow_up'));
+  const mayCount = $derived(calls ? hasVerdict : may(i, 'judged') || (hasVerdict && i.waiting === 'follow_up'));
   const actions = $derived(calls && !form.call ? [] : followUpActions(form, parties, mayCount, may(i, 'call_waived') ? i.to_call : parties));
 
   const hasNumber = $derived([i, ...merged].some((o) => parties.includes(o === i ? 'reporter' : `reporter:${o.id}`) && (o.caller?.number ?? o.caller?.elsewhere)));
@@ -69,8 +69,11 @@
         {/if}
       </fieldset>
     {/each}
+    {#if !calls && mayCount && may(i, 'call_waived') && parties.some((party) => i.to_call?.includes(party) && !form.verdicts[party]?.satisfaction)}
+      <label class="choice"><input type="checkbox" bind:checked={form.rest} /> {say('desk.verdicts.rest')}</label>
+    {/if}
     {#if calls && form.call !== 'nonumber'}<label>{say('course.words')} <textarea rows="2" bind:value={form.words} maxlength="1000"></textarea></label>{/if}
-    {#if actions.some((a) => a.kind === 'judged')}<p role="status">{say('course.verdict.counts')}</p>{/if}
+    {#if form.call !== 'givenup' && actions.some((a) => a.kind === 'judged')}<p role="status">{say('course.verdict.counts')}</p>{/if}
     <button type="submit" class="act" disabled={!actions.length}>{say('dispatch.confirm')}</button>
   </form>
 </Dialog>

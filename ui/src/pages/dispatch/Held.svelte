@@ -3,7 +3,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { say } from '../../words/words.svelte';
   import StepCard from './StepCard.svelte';
-  import { may, type IncidentDialog } from './buttons';
+  import { mayEnd, type IncidentDialog } from './buttons';
 
   // After a restore: what was open in the backup and calls nobody, with the buttons that let it go on or end it.
   const { desk, incident: i, open }: { desk: Desk; incident: Shown; open: (w: IncidentDialog) => void } = $props();
@@ -19,6 +19,6 @@
   </p>
   {#snippet buttons()}
     {#if i.may?.includes('confirmed')}<button type="button" onclick={() => void desk.do(i.id, { kind: 'confirmed' })}>{say('held.go')}</button>{/if}
-    {#if may(i, 'resolved')}<button type="button" onclick={() => open('resolved')}>{say('held.end')}</button>{/if}
+    {#if mayEnd(i)}<button type="button" onclick={() => open('end')}>{say('desk.end.button')}</button>{/if}
   {/snippet}
 </StepCard>

@@ -6,16 +6,15 @@
   import ReferForm from '../../parts/ReferForm.svelte';
   import { say } from '../../words/words.svelte';
   import AssignDialog from './AssignDialog.svelte';
+  import CallDialog from './CallDialog.svelte';
   import CourseDialog from './CourseDialog.svelte';
-  import DecisionDialog from './DecisionDialog.svelte';
+  import DeliveryTable from './DeliveryTable.svelte';
   import EditDialog from './EditDialog.svelte';
+  import EndDialog from './EndDialog.svelte';
   import FollowUpDialog from './FollowUpDialog.svelte';
-  import FoundDialog from './FoundDialog.svelte';
   import MergeDialog from './MergeDialog.svelte';
-  import Particulars from './Particulars.svelte';
   import TransferDialog from './TransferDialog.svelte';
-  import { isEdit, type IncidentDialog } from './buttons';
-  import { isCourse } from './decision';
+  import type { IncidentDialog } from './buttons';
 
   // The open dialog about the selected incident.
   const {
@@ -26,6 +25,7 @@
     other,
     step,
     open,
+    merge,
     send,
     close,
   }: {
@@ -38,6 +38,7 @@
     /** The step that the form selects first. */
     step: string | undefined;
     open: (step: string) => void;
+    merge: () => void;
     send: (people: Candidate[], words: string) => void;
     close: () => void;
   } = $props();
@@ -47,23 +48,23 @@
   <Dialog title={say('desk.clue')} {close}><ClueForm {desk} incident={i} secondHand done={close} /></Dialog>
 {:else if dialog === 'assign'}
   <AssignDialog {desk} incident={i} {candidates} {send} {close} />
-{:else if dialog === 'edit' || isEdit(dialog)}
-  <EditDialog {desk} incident={i} first={dialog === 'edit' ? undefined : dialog} {close} />
-{:else if dialog === 'particulars'}
-  <Particulars {desk} incident={i} {close} />
+{:else if dialog === 'wave'}
+  <CallDialog {desk} incident={i} {close} />
+{:else if dialog === 'deliveries'}
+  <Dialog title={say('delivery.title')} {close}><DeliveryTable {desk} incident={i} /></Dialog>
+{:else if dialog === 'edit'}
+  <EditDialog {desk} incident={i} {close} />
 {:else if dialog === 'transfer'}
   <TransferDialog {desk} incident={i} {close} />
 {:else if dialog === 'merge'}
   <MergeDialog {desk} incident={i} first={other} {close} />
-{:else if dialog === 'found'}
-  <FoundDialog {desk} incident={i} {close} />
+{:else if dialog === 'end'}
+  <EndDialog {desk} incident={i} step={open} {merge} {close} />
 {:else if dialog === 'refer'}
   <Dialog title={say('refer.button')} {close}><ReferForm {desk} incident={i} done={close} /></Dialog>
 {:else if dialog === 'followed_up' || dialog === 'rated'}
   <FollowUpDialog {desk} incident={i} calls={dialog === 'followed_up'} {close} />
-{:else if isCourse(dialog)}
+{:else}
   {@const about = other ? desk.county.incidents.get(other) : i}
   {#if about}{#key step}<CourseDialog {desk} incident={about} action={dialog} {step} {close} />{/key}{/if}
-{:else}
-  <DecisionDialog {desk} incident={i} decision={dialog} step={open} {close} />
 {/if}

@@ -9,10 +9,14 @@
   import { ageWords, apartWords, categoryWords, placeWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import { reportOf } from './facts';
+  import { isFound } from './find';
   import { comingTo, mergeChoices, mergeLoses } from './merged';
 
   // Merges two incidents. Enter merges with the most likely duplicate, if there is one; by default the older incident continues.
   const { desk, incident: i, first, close }: { desk: Desk; incident: Shown; first: string | undefined; close: () => void } = $props();
+
+  /** Without a search, incidents of the same category fill the list up to so many rows. */
+  const mostUnasked = 4;
 
   const marks = $derived(desk.county.similar[i.id] ?? []);
   const choices = $derived(mergeChoices(i, desk.county.incidents.values(), marks.map((s) => s.incident)));
@@ -20,12 +24,17 @@
   // The dialog opens anew each time; the selection stays while the list changes.
   // svelte-ignore state_referenced_locally
   let otherID = $state(first ?? likely[0]?.id);
+  let search = $state('');
   let keepID = $state<string>();
   let left = $state<string[]>([]); // people who are not assigned to the other incident
   // svelte-ignore state_referenced_locally
   const draft = new Draft(`merged.${i.id}`, { words: '' });
 
   const other = $derived(choices.find((o) => o.id === otherID));
+  const unasked = $derived(choices.filter((o, k) => likely.includes(o) || (k < mostUnasked && o.category === i.category)));
+  const fits = (o: Shown): boolean => (search.trim() ? isFound(o, search, desk.county.category(o.category), placeWords(o.place, desk.county.gridName)) : unasked.includes(o));
+  /** The selected one stays in view. */
+  const listed = $derived(choices.filter((o) => o === other || fits(o)));
   const older = $derived(other && other.raised_at < i.raised_at ? other : i);
   /** Those of the two that can be kept, the older first. */
   const keepable = $derived(other ? [older, older === i ? other : i].filter((o) => !loses(o)) : []);
@@ -69,18 +78,23 @@
       <p class="own"><span class="quiet">{say('similar.this')}</span> <strong>{name(i)}</strong> <span class="figures">#{shortNumber(i.id)}</span>{@render report(i)}</p>
       <fieldset class="list">
         <legend class="hidden">{say('similar.dialog')}</legend>
-        {#each choices as o, n (o.id)}
-          {#if n === likely.length && n > 0}<p class="quiet">{say('similar.others')}</p>{/if}
+        {#each listed as o (o.id)}
           <label class="choice">
-            <input type="radio" name="other" value={o.id} bind:group={otherID} data-first={o === (other ?? choices[0]) ? '' : undefined} />
+            <input type="radio" name="other" value={o.id} bind:group={otherID} data-first={o === (other ?? listed[0]) ? '' : undefined} />
             <span class="row">
               <strong>{name(o)}</strong> <span class="figures">#{shortNumber(o.id)} {timeOf(o.raised_at, clock.now)}</span>
               <span class="quiet">{[near(o), placeWords(o.place, desk.county.gridName)].filter(Boolean).join(' · ')}</span>
               {@render report(o)}
             </span>
           </label>
+        {:else}
+          <p class="quiet">{say(search.trim() ? 'desk.queue.none' : 'similar.unlikely')}</p>
         {/each}
       </fieldset>
+      {#if choices.length > unasked.length}
+        <!-- Outside the form, so that Enter in it merges nothing. -->
+        <input type="search" form="" bind:value={search} autocomplete="off" aria-label={say('similar.search')} placeholder={say('similar.search')} data-first />
+      {/if}
       {#if other}
         <fieldset>
           <legend>{say('similar.keep')}</legend>

@@ -42,7 +42,7 @@
 
   const category = $derived(desk.county.category(i.category));
   const rings = $derived(desk.alarms.ringing.some((r) => r.frame.incident === i.id && !r.frame.support));
-  const actions = $derived(actionButtons(i, category, rings, desk.county.otherCells(i.cell).length > 0));
+  const actions = $derived(actionButtons(i, category, { rings, elsewhere: desk.county.otherCells(i.cell).length > 0, undoes: false }));
   const takes = $derived(actions.more.some((b) => b.does === 'take'));
   const ready = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i) && isReady(p)));
   /** The required step that can be recorded now. */
@@ -70,9 +70,14 @@
     return due && !i.alarm.open && !aside ? 'step' : 'none';
   });
   /** Where the next step is one of the row's buttons, that one is filled. */
-  const filled = $derived(now === 'claimed' ? 'resolved' : now === 'closed' && !stepOfOthers(i) ? actions.near.find((b) => b.does !== 'reopened')?.does : undefined);
+  const filled = $derived.by(() => {
+    if (now === 'claimed') return 'end';
+    if (now === 'uncalled') return 'wave';
+    return now === 'closed' && !stepOfOthers(i) ? actions.near.find((b) => b.does !== 'reopened')?.does : undefined;
+  });
   /** What the step offers is not offered again. */
-  const offered = $derived<string[]>(now === 'send' ? ['take', 'assign'] : question?.id === 'reopen' ? ['reopened'] : []);
+  const offeredBy: Record<string, ActionButton['does'][]> = { send: ['take', 'assign'], reopen: ['reopened'], end: ['end'], held: ['end'] };
+  const offered = $derived(offeredBy[question?.id ?? now] ?? []);
   const besides = (all: ActionButton[]): ActionButton[] => all.filter((b) => !offered.includes(b.does));
 </script>
 
@@ -97,9 +102,7 @@
     {#snippet buttons()}<button type="button" class="act" onclick={() => show(i.merged_into ?? '')}>{say('similar.show')}</button>{/snippet}
   </StepCard>
 {:else if now === 'uncalled'}
-  <StepCard label={say('same.uncalled')} title={say('same.uncalled')}>
-    {#snippet buttons()}<button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'wave', wave: 2, ring: category?.rings[0] ?? 0 })}>{say('same.call')}</button>{/snippet}
-  </StepCard>
+  <p class="notice" role="note">{say('same.uncalled')}</p>
 {:else if now === 'step' && due}
   <button type="button" class="act" onclick={() => step(due.id)}>{say('desk.first.do', { what: codedWords(category?.steps, due.id) })}</button>
 {/if}
@@ -108,7 +111,8 @@
 <Pending {desk} incident={i} />
 
 <style>
-  button {
+  button,
+  p {
     flex: none;
     margin-bottom: 10px;
   }

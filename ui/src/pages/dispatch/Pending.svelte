@@ -17,7 +17,7 @@
     const key = `kind.${kind}` as Key;
     if (kind === 'assigned') return say('dispatch.assign');
     if (action.kind === 'clue') return say(action.seen ? 'kind.clue.seen' : 'kind.clue.unseen');
-    if (kind === 'wave') return say('dispatch.widen');
+    if (kind === 'wave') return say('call.button');
     return key in zh ? say(key) : kind;
   }
 </script>

@@ -38,12 +38,7 @@
 </script>
 
 <StepCard label={say('dispatch.assign')} {title}>
-  {#snippet beside()}
-    {#if i.short}
-      <button type="button" class="plain know" onclick={() => void desk.do(i.id, { kind: 'acknowledged' })}>{say('escalation.acknowledge')}</button>
-    {/if}
-  {/snippet}
-  {#if i.short}<p role="alert">{i.short.level ? say('escalation.short.level', { level: sayName('level', i.short.level) }) : ''} {say('escalation.acknowledge.meaning')}</p>{/if}
+  {#if i.short?.level}<p role="alert">{say('escalation.short.level', { level: sayName('level', i.short.level) })}</p>{/if}
   {#if shortfall.outOfReach.length}
     <p class="quiet">{outOfReachWords(shortfall.outOfReach, desk.county.skills, desk.county.category(i.category))}</p>
   {/if}
@@ -60,10 +55,3 @@
     {/if}
   {/snippet}
 </StepCard>
-
-<style>
-  .know {
-    margin: -10px -8px;
-    padding: 0 8px;
-  }
-</style>

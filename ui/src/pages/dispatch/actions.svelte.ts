@@ -1,6 +1,7 @@
 import type { Candidate, Shown } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { doForCall, unansweredCall } from '../../lib/desk/support';
+import { isClosed } from '../../lib/incident/closed';
 import { deciding } from '../../lib/incident/decisions';
 import { awaitsDesk } from '../../lib/incident/uptake';
 import { appendToDraft } from '../../lib/outbox/draft.svelte';
@@ -32,7 +33,7 @@ export class Actions {
     if (!i) return;
     this.#callID = does === 'assign' ? call : undefined;
     if (does === 'take') this.#take(i);
-    else if (does === 'judged' || does === 'archived') void this.desk.decide(i, { kind: does });
+    else if (does === 'acknowledged') void this.desk.do(i.id, { kind: does });
     else this.dialog = does;
   };
 
@@ -49,7 +50,7 @@ export class Actions {
     }
   };
 
-  readonly merge = (other: string): void => void ([this.otherID, this.dialog] = [other, 'merge']);
+  readonly merge = (other?: string): void => void ([this.otherID, this.dialog] = [other, 'merge']);
   readonly unmerge = (other: string): void => void ([this.otherID, this.dialog] = [other, 'unmerged']);
   readonly step = (id: string): void => void ([this.stepID, this.dialog] = [id, 'stepped']);
 
@@ -57,19 +58,27 @@ export class Actions {
     this.dialog = this.otherID = this.stepID = this.#callID = undefined;
   }
 
-  /** Triggers the button for a command, if the incident has it. The words go into the form that opens. */
+  /** Does what a command asks, if the incident allows it. The words go into the form that opens. */
   press(by: CommandID, words = ''): boolean {
     const [{ desk }, i] = [this, this.chosen()];
     if (!i) return false;
-    const { near, more } = actionButtons(i, desk.county.category(i.category), this.#ringing(i).length > 0, desk.county.otherCells(i.cell).length > 0);
-    const button = [...near, ...more].find((a) => a.by === by);
-    if (!button) return false;
-    if (button.does === 'note' && words) void desk.do(i.id, { kind: 'note', words });
-    else {
-      if (words) appendToDraft(`${button.does === 'transfer' ? 'transferred' : button.does}.${i.id}`, 'words', words);
-      this.act(button.does);
+    if (by === 'note') {
+      if (words && may(i, 'note')) void desk.do(i.id, { kind: 'note', words });
+      return may(i, 'note');
     }
+    const does = this.#actionOf(by, i);
+    if (!does) return false;
+    if (words) appendToDraft(`${does === 'transfer' ? 'transferred' : does}.${i.id}`, 'words', words);
+    this.act(does);
     return true;
+  }
+
+  /** Clues and merging keep their keys on incidents that show no button for them. */
+  #actionOf(by: CommandID, i: Shown): ActionButton['does'] | undefined {
+    if (by === 'clue' || by === 'merge') return !isClosed(i) && may(i, by === 'clue' ? 'clue' : 'merged') ? by : undefined;
+    const { county } = this.desk;
+    const { near, more } = actionButtons(i, county.category(i.category), { rings: this.#ringing(i).length > 0, elsewhere: county.otherCells(i.cell).length > 0, undoes: false });
+    return [...near, ...more].find((a) => a.by === by)?.does;
   }
 
   /** Accepts an incident: stops its tone here, and registers it if nobody has taken it. */

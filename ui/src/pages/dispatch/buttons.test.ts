@@ -2,23 +2,31 @@ import { expect, it } from 'vitest';
 import type { Category, Shown } from '../../lib/api/api';
 import { actionButtons, stepOfOthers } from './buttons';
 
-const missing = { alarm: true, codes: [{ id: 'found_safe', name: { zh: '', en: '' } }] } as unknown as Category;
-const incident = (over: Partial<Shown>): Shown => ({ status: 'handling', alarm: { open: true }, waves: [{}], ...over }) as unknown as Shown;
-const names = (i: Shown, rings = false): string[] => {
-  const { near, more } = actionButtons(i, missing, rings, false);
+const fire = { alarm: true } as Category;
+const incident = (over: Partial<Shown>): Shown => ({ status: 'handling', alarm: { open: true }, waves: [{}], coming: 2, wanted: 2, ...over }) as unknown as Shown;
+const names = (i: Shown, c = fire, undoes = false): string[] => {
+  const { near, more } = actionButtons(i, c, { rings: false, elsewhere: false, undoes });
   return [near.map((a) => a.does).join(), more.map((a) => a.does).join()];
 };
 
-it('shows the buttons of a search first, and none that the station would refuse', () => {
-  expect(names(incident({}))[0]).toBe('clue,wave,found');
-  expect(names(incident({ may: ['clue', 'note'] }))).toEqual(['clue,note', 'particulars']);
-  expect(names(incident({ status: 'reported' }))).toEqual(['clue,wave,found', expect.stringMatching(/^take,assign,edit,/)]);
+it('shows only the buttons that the kind and the state need, and none that the station would refuse', () => {
+  expect(names(incident({}))).toEqual(['wave,end', 'assign,edit,deliveries,supervised']);
+  expect(names(incident({}), { ...fire, search: true } as unknown as Category)[0]).toBe('clue,wave,end');
+  expect(names(incident({ coming: 1 }))[1]).toContain('acknowledged');
+  expect(names(incident({ alarm: { open: false } }))[1]).toBe('assign,edit,appointed,feedback,level_changed,returned,supervised');
+  expect(names(incident({ may: ['clue', 'note'] }))).toEqual(['', 'edit,deliveries']);
 });
 
 it('shows verification, calls and ratings after the end to those who may do them', () => {
   expect(names(incident({ status: 'resolved', may: ['verified', 'reopened'] }))[0]).toBe('verified,reopened');
-  expect(names(incident({ status: 'resolved', may: ['reopened'] }))[0]).toBe('reopened');
-  expect(names(incident({ status: 'followed_up', may: ['rated', 'judged'] }))[0]).toBe('rated,judged');
+  expect(names(incident({ status: 'followed_up', may: ['judged'] }))[0], 'the last verdict came by itself, and is still to be counted').toBe('rated');
+  expect(names(incident({ status: 'judged', may: ['archived'] }))).toEqual(['', 'edit']);
+});
+
+it('keeps a second round out of view while the ending can be taken back', () => {
+  const ended = incident({ status: 'cancelled', may: ['reopened'] });
+  expect(names(ended)).toEqual(['reopened', 'edit']);
+  expect(names(ended, fire, true)).toEqual(['', 'edit,reopened']);
 });
 
 it("offers no follow-up call for a device's fault, which ends with its check", () => {

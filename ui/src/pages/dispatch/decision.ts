@@ -1,6 +1,3 @@
-/** Decisions and notes with a dialog of their own. */
-export type Decision = 'graded' | 'wave' | 'resolved' | 'cancelled' | 'stood_down' | 'void' | 'note';
-
 /** Workflow actions with a dialog of their own. */
 export type CourseAction =
   | 'stepped'

@@ -71,6 +71,3 @@ export function readersOf(c: Category, answers: Record<string, string>): Key {
 }
 
 export const publicAsks = (c: Category | undefined): Question[] => (c?.asks ?? []).filter((q) => q.public);
-
-/** The outcomes that mean that the person was found; empty if the category is no search. */
-export const foundCodes = (c: Category | undefined): NonNullable<Category['codes']> => (c?.codes ?? []).filter((k) => k.id.startsWith('found'));

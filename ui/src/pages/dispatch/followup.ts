@@ -12,6 +12,8 @@ export interface FollowUp extends Record<string, unknown> {
   /** Empty: the call is already recorded, or nothing is chosen yet. */
   call: '' | 'reached' | 'unreached' | 'givenup' | 'nonumber';
   words: string;
+  /** Those who have given no verdict cannot be asked any more. */
+  rest?: boolean;
   verdicts: Record<string, { satisfaction?: (typeof satisfactions)[number] | undefined; words?: string }>;
 }
 
@@ -21,18 +23,19 @@ export function unratedParties(i: Shown, merged: Shown[]): string[] {
   return i.unrated ?? all.filter((party) => !i.ratings?.some((r) => r.party === party));
 }
 
-/** The call, the verdicts and, once every party that is due a call has given one, their count. */
-export function followUpActions({ call, words, verdicts }: FollowUp, unrated: string[], mayCount: boolean, due = unrated): Action[] {
+/** The call, the verdicts and, once no party is due a call any more, their count. */
+export function followUpActions({ call, words, verdicts, rest }: FollowUp, unrated: string[], mayCount: boolean, due = unrated): Action[] {
   const said = (text = ''): { words?: string } => (text.trim() ? { words: text.trim() } : {});
   if (call === 'nonumber') return [{ kind: 'call_waived' }];
   const actions: Action[] = call ? [{ kind: 'followed_up', reached: call === 'reached', ...(call === 'givenup' ? { given_up: true } : {}), ...said(words) }] : [];
-  if (call && call !== 'reached') return actions;
+  if (call === 'unreached') return actions;
+  if (call === 'givenup') return [...actions, { kind: 'judged' }];
   for (const party of unrated) {
     const verdict = verdicts[party];
     if (verdict?.satisfaction) actions.push({ kind: 'rated', party, satisfaction: verdict.satisfaction, ...said(verdict.words) });
   }
   const open = unrated.filter((party) => !verdicts[party]?.satisfaction);
-  if (!mayCount || open.some((party) => due.includes(party))) return actions;
+  if (!mayCount || (!rest && open.some((party) => due.includes(party)))) return actions;
   if (open.length) actions.push({ kind: 'call_waived' });
   return [...actions, { kind: 'judged' }];
 }

@@ -39,11 +39,21 @@ export function mayBeNamed(county: County, i: Shown, id: string): boolean {
   return !wakes || has(person, [...wakes, ...dispatchRoles]);
 }
 
+/** Those who were called and have not answered. A desk hears every alarm, and is not asked to come. */
+export const silentOf = (county: County, i: Shown): DeliveryStatus[] =>
+  (county.deliveryStatuses.get(i.id)?.people ?? []).filter((p) => isSilent(p) && !has(county.person(p.person), dispatchRoles));
+
+/** Who was sent or called, has not answered, and can be called by name. */
+export function toCallAgain(county: County, i: Shown): string[] {
+  const sent = (i.assigned ?? []).filter((a) => !i.answers?.some((b) => b.person === a.person));
+  return [...new Set([...sent, ...silentOf(county, i)].map((p) => p.person))].filter((id) => mayBeNamed(county, i, id));
+}
+
 /** A wave names at most so many people, as alerts.maxTo. */
 const mostNamed = 20;
 
 /** The waves that call these people by name: their devices sound once more. */
-export function callsByName({ waves }: Pick<Shown, 'waves'>, people: string[]): Action[] {
+export function callsByName({ waves }: Pick<Shown, 'waves'>, people: string[]): Extract<Action, { kind: 'wave' }>[] {
   const [ring, first] = [lastOf(waves)?.ring ?? 0, Math.max(0, ...waves.map((w) => w.number)) + 1];
   return Array.from({ length: Math.ceil(people.length / mostNamed) }, (_, k) => ({ kind: 'wave', ring, wave: first + k, to: people.slice(k * mostNamed, (k + 1) * mostNamed) }));
 }

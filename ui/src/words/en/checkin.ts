@@ -50,7 +50,6 @@ export const enCheckIn: Record<keyof typeof zhCheckIn, string> = {
   'checkin.fine.end': 'I am fine; end the timer',
   'checkin.fine.title': 'Your colleague has checked in',
   'checkin.fine.why': 'No support is needed',
-  'checkin.standing_down': 'Check-in timer still set: {who}. It goes on after the alarm, and support is still called if it runs out.',
   'support.place': 'Place: {where}',
   'support.place.task': 'Place of the task: {where}',
   'support.place.call': 'Called from: {where}',

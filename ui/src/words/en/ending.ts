@@ -32,5 +32,4 @@ export const enEnding: Record<keyof typeof zhEnding, string> = {
   'same.sounds': 'This call has alerted nobody yet. Once it is separated, it raises its own alarm.',
   'same.reporter': 'The reporter says found ({who})',
   'same.uncalled': 'Nobody has been called to this one',
-  'same.call': 'Sound the alarm',
 };

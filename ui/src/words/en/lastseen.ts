@@ -23,7 +23,6 @@ export const enLastSeen: Record<keyof typeof zhLastSeen, string> = {
   'lastseen.where.hint': 'Helpers will see it: no home address',
   'lastseen.time': 'Last seen at',
   'lastseen.place': 'Last seen where',
-  'lastseen.save': 'Start the ring here',
   'lastseen.said': 'Last seen {time} {place}',
   'lastseen.before': 'Seen earlier {time} {place}',
   'spot.from': '{distance} {bearing} of {what}',

@@ -2,18 +2,11 @@ import type { zhTerritory } from '../zh/territory';
 
 export const enTerritory: Record<keyof typeof zhTerritory, string> = {
   'asks.title': 'Questions to ask',
-  'asks.save': 'Keep the answers',
   'asks.none': 'not asked yet',
   'asks.pick': 'Choose',
   'whose.path': 'Area',
   'whose.handles': 'Handled by',
   'whose.people': "The grid's own people",
-  'needs.title': 'What closing it takes',
-  'needs.codes': 'Outcomes',
-  'needs.evidence': 'Evidence',
-  'needs.handles': 'Who handles it',
-  'needs.all': 'anybody',
-  'needs.words': 'words written beside it will do',
   'why.unsuited': 'whoever is sent may not handle such an incident; send somebody else',
   'lacks.handles': 'could be sent: {roles}',
   'lacks.roles': 'who may: {roles}',

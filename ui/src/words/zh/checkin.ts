@@ -48,7 +48,6 @@ export const zhCheckIn = {
   'checkin.fine.end': '我没事，结束计时',
   'checkin.fine.title': '同事已报平安',
   'checkin.fine.why': '不用去支援了',
-  'checkin.standing_down': '{who} 还在定时报平安。解除报警后计时继续，到点没报仍会叫支援。',
   'support.place': '地点：{where}',
   'support.place.task': '任务地点：{where}',
   'support.place.call': '求援地点：{where}',

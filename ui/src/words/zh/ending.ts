@@ -18,7 +18,7 @@ export const zhEnding = {
   'ending.said.own': '您说找到了，等调度台确认',
   'ending.said.by': '{who} 说找到了',
   'ending.decline.found': '没找到，继续找',
-  'ending.decline': '不撤销，继续处理',
+  'ending.decline': '不结束，继续处理',
   'ending.with_me.ask': '人现在就在您身边吗？',
   'ending.with_me': '人就在我身边',
   'ending.with_me.not': '不在，只是看到了',
@@ -31,5 +31,4 @@ export const zhEnding = {
   'same.sounds': '这通来电还没有叫过人。撤销合并后，它会单独发出报警。',
   'same.reporter': '报警人说找到了（{who}）',
   'same.uncalled': '这件还没有叫过人',
-  'same.call': '发出报警',
 } as const;

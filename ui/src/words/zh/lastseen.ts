@@ -22,7 +22,6 @@ export const zhLastSeen = {
   'lastseen.where.hint': '帮忙的人会看到，不要写住址',
   'lastseen.time': '最后看到的时间',
   'lastseen.place': '最后在哪里看到',
-  'lastseen.save': '从这里算起',
   'lastseen.said': '最后看到 {time} {place}',
   'lastseen.before': '此前看到 {time} {place}',
   'spot.from': '{what}往{bearing} {distance}',

@@ -1,18 +1,11 @@
 // Guided questions, permissions, config tables and territory.
 export const zhTerritory = {
   'asks.title': '问一问',
-  'asks.save': '记下回答',
   'asks.none': '还没问到',
   'asks.pick': '请选',
   'whose.path': '属地',
   'whose.handles': '办理层级',
   'whose.people': '本网格人员',
-  'needs.title': '办结要求',
-  'needs.codes': '可用的结果',
-  'needs.evidence': '材料',
-  'needs.handles': '谁来办',
-  'needs.all': '不限',
-  'needs.words': '写下说明即可',
   'why.unsuited': '被派的人不能办理这类警情，请改派',
   'lacks.handles': '可派：{roles}',
   'lacks.roles': '可以做的人：{roles}',
