@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { tab } from './column.js';
-import { detail, queue, send } from './desk.js';
+import { edit, proposal, tab } from './column.js';
+import { countControls } from './controls.js';
+import { detail, end, press, queue, select, send } from './desk.js';
 import { raise } from './front.js';
 import { more } from './phone.js';
 import { answer, receipt, stayAt, type } from './receipt.js';
@@ -91,5 +92,101 @@ inSmallCounty((seats) => {
     await word.getByRole('textbox').fill('半路遇到救护车');
     await word.locator('[type=submit]').click();
     await (await tab(desk, '经过')).getByText('半路遇到救护车').waitFor();
+    await end(desk, '误报');
+    await detail(desk).getByText(/^核查无此事/).first().waitFor(); // people went, so it is checked
+    for (const page of [desk, kiosk, gao, lin, wang]) await page.context().close();
+  });
+
+  test('a fire has few controls in every state, and a wrong sending or ending is taken back', { timeout: 300_000 }, async () => {
+    const zhao = await seats.county.as('disp-zhao');
+    const [desk, wang] = await Promise.all([seats.desk(), seats.phone('officer-wang')]);
+    const { incident: id } = await zhao.post('/v1/alerts', { category: 'fire', place: xinzhuang, source: 'phone', note: '麦秸垛起火', caller: { name: '任秀英', number: '13800000001' } });
+    const shown = () => zhao.get(`/v1/incidents/${id}`);
+    const helpers = await Promise.all(['vol-gao', 'vol-lin', 'officer-wang'].map((person) => seats.county.as(person)));
+    const all = (kind) => Promise.all(helpers.map((who) => who.post(`/v1/incidents/${id}/events`, { kind })));
+    const pane = detail(desk);
+    async function hasFewControls(state) {
+      await shot(desk, `fire-${state}`);
+      const inView = await countControls(pane);
+      await button(pane, '更多').click();
+      const behind = await countControls(pane.getByRole('group', { name: '更多' }));
+      await shot(desk, `fire-${state}-more`);
+      await desk.keyboard.press('Escape');
+      console.log('COUNT', state, inView, behind);
+      assert.ok(inView <= 10 && behind <= 6, `${state}: ${inView} controls, and ${behind} behind 更多`);
+    }
+
+    await select(desk, /着火了/);
+    await proposal(desk, '王强').waitFor();
+    await hasFewControls('new');
+    await press(desk, '签收');
+    await button(pane, /^签收/).waitFor({ state: 'detached' });
+    await hasFewControls('taken');
+
+    // Of two who were sent, the first is the wrong one.
+    for (const name of ['孙磊', '王强']) await send(desk, name);
+    await pane.getByText('已派王强').waitFor();
+    await hasFewControls('sent');
+    await (await tab(desk, '经过')).getByText('已派孙磊').waitFor();
+    await shot(desk, 'fire-slips');
+    await button(pane.getByRole('tabpanel'), '按错了').click();
+    await until(async () => (await shown()).assigned.map((a) => a.person).join() === helpers[2].id);
+
+    await tab(desk, '人');
+    await press(desk, '叫人');
+    await button(desk.getByRole('dialog'), /^3 公里内的人.*现可通知/).waitFor();
+    await shot(desk, 'fire-call');
+    assert.deepEqual(await violations(desk), []);
+    await desk.keyboard.press('Enter');
+    await until(async () => (await shown()).waves.some((w) => w.ring === 3000));
+
+    // One sheet changes several things at once.
+    const sheet = await edit(desk);
+    await sheet.getByLabel(/^级别/).selectOption({ label: '二级' });
+    await sheet.getByLabel(/^里面有没有人/).selectOption({ label: '有' });
+    await sheet.getByLabel(/^回电号码/).fill('13800000002');
+    await shot(desk, 'fire-edit');
+    await button(sheet, '保存').click();
+    await pane.getByRole('link', { name: '回电 138 0000 0002' }).waitFor();
+    await pane.getByText('里面有没有人：有').first().waitFor();
+    assert.ok((await shown()).timeline.some((l) => l.kind === 'graded' && l.body.grade === 2));
+
+    for (const kind of ['accepted', 'en_route']) await all(kind);
+    await until(async () => (await pane.getByRole('listitem').filter({ hasText: '在路上' }).count()) === 3);
+    await hasFewControls('coming');
+
+    // The ending is a slip. It stays selected across a reload, and is found again at the foot of the queue.
+    await press(desk, '结束');
+    await desk.getByRole('dialog').getByText('会通知去的 3 人回去').waitFor();
+    await shot(desk, 'fire-end');
+    assert.deepEqual(await violations(desk), []);
+    await button(desk.getByRole('dialog'), '现场处置完毕').click();
+    await button(wang, '知道了').click();
+    await desk.reload();
+    await onDuty(desk);
+    await pane.getByText(/原来在路上的 3 人/).waitFor();
+    await pane.getByText(/现可通知 \d+ 人/).waitFor();
+    assert.equal(await button(pane, '重办').count(), 0);
+    await shot(desk, 'fire-ended');
+    await desk.keyboard.press('Escape');
+    await button(queue(desk), /^刚结束/).click();
+    await button(queue(desk), /着火了/).click();
+    await button(pane, '按错了').click();
+    await button(wang.getByRole('alertdialog'), '我去').waitFor();
+    await pane.getByText('里面有没有人：有').first().waitFor();
+
+    for (const kind of ['accepted', 'on_scene']) await all(kind);
+    await until(async () => (await (await tab(desk, '人')).getByRole('listitem').filter({ hasText: '到场' }).count()) === 3);
+    await hasFewControls('there');
+
+    // A duplicate is merged, not cancelled. What is not alike is listed only on search.
+    await zhao.post('/v1/alerts', { category: 'other', place: { grid: 'hancun' }, source: 'phone', note: '路口积水' });
+    await button(queue(desk), /路口积水/).waitFor();
+    await end(desk, '和另一件重复');
+    const merge = desk.getByRole('dialog', { name: '与哪一件合并？' });
+    await merge.getByText('没有相像的警情').waitFor();
+    await merge.getByRole('searchbox').fill('积水');
+    await merge.getByRole('radio', { name: /路口积水/ }).waitFor();
+    await shot(desk, 'fire-merge');
   });
 });

@@ -93,7 +93,9 @@ inCounty(['hancun-post'], (here) => {
     await status(li, '已评判');
     await detail(li).getByText('满意 1 · 基本满意 1 · 不满意 0 · 不评价 0').waitFor();
     assert.equal(await (await button(li, '归档')).count(), 0, 'a station does it');
-    const { token } = await (await li.request.post(here.county.at('hancun-post', '/v1/session'), { data: { person: 'disp-li' } })).json();
+    const program = await here.county.as('disp-li');
+    const [{ id }] = (await program.get('/v1/incidents')).incidents;
+    await program.post(`/v1/incidents/${id}/events`, { kind: 'archived' });
     await status(li, '已归档');
     await detail(li).locator('.state').getByText('待入记录').waitFor({ state: 'detached' });
     assert.doesNotMatch(await detail(li).innerText(), /text:/, 'what people wrote is still there');

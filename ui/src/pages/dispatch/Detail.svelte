@@ -5,12 +5,15 @@
   import type { Candidate, Candidates, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';
+  import { slipsOf } from '../../lib/incident/slips';
   import { attentionOf } from '../../lib/talk/channel.svelte';
   import { hasMessages, unreadMessages } from '../../lib/talk/messages';
+  import { clock } from '../../lib/time/clock.svelte';
   import Chase from '../../parts/Chase.svelte';
   import Messages from '../../parts/Messages.svelte';
   import PagedTimeline from '../../parts/PagedTimeline.svelte';
   import Tabs from '../../parts/Tabs.svelte';
+  import Undo from '../../parts/Undo.svelte';
   import { peopleCount } from '../../team/people';
   import Sectors from '../../team/Sectors.svelte';
   import type { TeamMap } from '../../team/teammap.svelte';
@@ -59,6 +62,8 @@
   const shortfall = $derived(shortfallOf(i, candidates, aside));
   const beside = $derived(width >= roomForTwo);
   const people = $derived(peopleCount(i));
+  /** The latest slip stands above the tabs. */
+  const earlierSlips = $derived(isClosed(i) ? [] : slipsOf(i, clock.now).slice(0, -1));
   const tabs = $derived(
     [
       { id: 'people' as Tab, title: `${say('desk.tab.people')} ${people || ''}`, has: true },
@@ -104,6 +109,7 @@
           {:else}
             <div class="course">
               {#if answersProposal(i)}<Answering {desk} incident={i} />{/if}
+              {#each i.undoing ? [] : earlierSlips as slip (slip.event)}<Undo {desk} incident={i} {slip} />{/each}
               <Course {desk} incident={i} />
               <Links {desk} incident={i} {show} />
               <MergedReports {desk} incident={i} {unmerge} />

@@ -5,6 +5,7 @@
   import { isClosed } from '../../lib/incident/closed';
   import { shortNumber } from '../../lib/incident/number';
   import { isAllowedFor, missingSteps, nextPossibleStep } from '../../lib/incident/requiredsteps';
+  import { slipsOf } from '../../lib/incident/slips';
   import { clock } from '../../lib/time/clock.svelte';
   import type { TeamMap } from '../../team/teammap.svelte';
   import { codedWords } from '../../words/phrases';
@@ -13,6 +14,7 @@
   import CancelAsked from './CancelAsked.svelte';
   import ConclusionCard from './ConclusionCard.svelte';
   import Held from './Held.svelte';
+  import LastSlip from './LastSlip.svelte';
   import Pending from './Pending.svelte';
   import ReopenAsked from './ReopenAsked.svelte';
   import SendCard from './SendCard.svelte';
@@ -42,7 +44,8 @@
 
   const category = $derived(desk.county.category(i.category));
   const rings = $derived(desk.alarms.ringing.some((r) => r.frame.incident === i.id && !r.frame.support));
-  const actions = $derived(actionButtons(i, category, { rings, elsewhere: desk.county.otherCells(i.cell).length > 0, undoes: false }));
+  const slip = $derived(slipsOf(i, clock.now).pop());
+  const actions = $derived(actionButtons(i, category, { rings, elsewhere: desk.county.otherCells(i.cell).length > 0, undoes: Boolean(slip) }));
   const takes = $derived(actions.more.some((b) => b.does === 'take'));
   const ready = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i) && isReady(p)));
   /** The required step that can be recorded now. */
@@ -108,6 +111,7 @@
 {/if}
 {#if questions.length > 1}<button type="button" class="plain other" onclick={() => turn++}>{say('desk.next.other', { n: questions.length - 1 })} ›</button>{/if}
 <ActionButtons {desk} incident={i} {map} near={besides(actions.near)} more={besides(actions.more)} {filled} {act} />
+<LastSlip {desk} incident={i} {slip} />
 <Pending {desk} incident={i} />
 
 <style>

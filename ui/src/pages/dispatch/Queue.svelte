@@ -12,7 +12,7 @@
   import QueueFold from './QueueFold.svelte';
   import QueueHead from './QueueHead.svelte';
   import QueueRow from './QueueRow.svelte';
-  import { hold, inOrder, isUnanswered, listed, spareRows, type Listed, type Rows } from './queue';
+  import { hold, inOrder, isJustEnded, isUnanswered, listed, spareRows, type Listed, type Rows } from './queue';
   import { isInHand } from './rownotes';
   import { isSettling, whyStuck } from './settling';
 
@@ -60,6 +60,8 @@
     const ids = found.map((i) => i.id);
     return folds ? { own: ids.filter((id) => !settling.has(id)), folded: ids.filter((id) => settling.has(id)) } : { own: ids, folded: [] };
   });
+
+  const ended = $derived(folds ? all.filter((i) => isJustEnded(i, clock.now) && !order.includes(i.id)).map((i) => i.id) : []);
 
   function inHand(id: string): boolean {
     const i = desk.county.incidents.get(id);
@@ -137,7 +139,7 @@
       <QueueRow
         {desk}
         {incident}
-        place={numbered ? order.indexOf(id) + 1 : undefined}
+        place={numbered && order.includes(id) ? order.indexOf(id) + 1 : undefined}
         merged={merged.get(id)}
         stuck={whyStuck(incident, clock.now, reaches)}
         found={deep}
@@ -164,6 +166,7 @@
     </ul>
     <QueueFold label={say('queue.in_hand', { n: rows.spare.length })} ids={rows.spare} {chosenID} {held} {rowHeight} {row} />
     <QueueFold label={say('queue.village', { n: wanted.folded.length })} ids={rows.folded} {chosenID} {held} {rowHeight} {row} />
+    <QueueFold label={say('queue.ended', { n: ended.length })} ids={ended} chosenID={undefined} {held} {rowHeight} {row} />
   </div>
 </section>
 {#if checking}<ChecksDialog {desk} waiting={found} {choose} close={endChecks} />{/if}

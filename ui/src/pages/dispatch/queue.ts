@@ -14,6 +14,13 @@ export function listed(i: Shown, list: Listed): boolean {
   return list === 'open' ? !isClosed(i) : i.waiting === list;
 }
 
+/** For so many ms an ended incident stays at the foot of the queue. */
+const endedFor = 10 * 60_000;
+
+/** Whether an incident has just been ended, and this person can take that back. */
+export const isJustEnded = (i: Shown, now: number): boolean =>
+  isClosed(i) && factsOf(i).some((l) => l.kind !== 'rated' && i.undo?.some((u) => u.event === l.event) && now - Date.parse(l.at) < endedFor);
+
 /** Whether the alarm is open and nobody is coming yet. One that a restore holds has asked nobody. */
 export function isUnanswered(i: Shown): boolean {
   return hasAlarm(i) && !i.coming;

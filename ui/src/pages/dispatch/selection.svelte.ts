@@ -3,6 +3,7 @@ import type { Shown } from '../../lib/api/api';
 import { framed } from '../../lib/browser/framed';
 import { tab } from '../../lib/browser/storage';
 import type { Desk } from '../../lib/desk/desk.svelte';
+import { numberOf } from '../../lib/incident/number';
 import { ReadQuestions, type ReadReason } from '../../lib/incident/reads';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { inOrder, isWaitingAlarm } from './queue';
@@ -68,6 +69,11 @@ export class Selection {
   /** It waits for the incident and its category, which say whether a reason must be asked for. */
   #keepAcrossReloads(): void {
     let before = tab.read(storedAs);
+    // Frames carry no closed incidents, and an ending must stay in reach to be taken back.
+    $effect(() => {
+      const { county, client, feed } = this.desk;
+      if (feed.state === 'up' && before && !untrack(() => county.incidents.has(before ?? ''))) void county.loadByNumber(client, numberOf(before)).catch(() => undefined);
+    });
     $effect(() => {
       const incident = before && !this.id ? this.desk.county.incidents.get(before) : undefined;
       if (incident && this.desk.county.category(incident.category)) untrack(() => this.#show(incident.id));

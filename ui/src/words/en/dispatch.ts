@@ -7,6 +7,7 @@ export const dispatch = {
   'queue.find': 'Search',
   'queue.in_hand': '{n} more, all in hand',
   'queue.village': 'Villages are settling {n}',
+  'queue.ended': 'Just ended: {n}',
   'queue.waited': 'waited {age}',
   'queue.left': '{age} left',
   'queue.short': '{n} more needed',

@@ -8,6 +8,7 @@ export const dispatch = {
   'queue.find': '查找',
   'queue.in_hand': '还有 {n} 件，都有人在办',
   'queue.village': '村里自己在办 {n} 件',
+  'queue.ended': '刚结束 {n} 件',
   'queue.waited': '已等 {age}',
   'queue.left': '还剩 {age}',
   'queue.short': '还缺 {n} 人',

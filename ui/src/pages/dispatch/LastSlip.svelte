@@ -1,0 +1,31 @@
+<script lang="ts">
+  import type { Shown } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { pointOf } from '../../lib/geo/geo';
+  import type { Slip } from '../../lib/incident/slips';
+  import Undo from '../../parts/Undo.svelte';
+  import { ringWords } from '../../words/phrases';
+  import { Forecaster } from './forecaster.svelte';
+
+  // What was done last and can be taken back. Where that sounds an alarm again: how many people its ring reaches now.
+  const { desk, incident: i, slip }: { desk: Desk; incident: Shown; slip: Slip | undefined } = $props();
+
+  const point = $derived(pointOf(i.place));
+  const wide = $derived(i.waves?.some((w) => w.wide) ?? false);
+  const forecast = new Forecaster(() => desk, () => (slip?.ring && point ? `category=${i.category}&lon=${point.lon}&lat=${point.lat}&wide=${wide}` : ''));
+  const reaches = $derived(slip?.ring ? forecast.ringWords(slip.ring) : '');
+</script>
+
+{#if slip ?? i.undoing}
+  <div>
+    <Undo {desk} incident={i} />
+    {#if reaches}<p class="quiet"><small>{ringWords(slip?.ring ?? 0)} {reaches}</small></p>{/if}
+  </div>
+{/if}
+
+<style>
+  div {
+    flex: none;
+    margin-bottom: 8px;
+  }
+</style>
