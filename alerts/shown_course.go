@@ -26,6 +26,7 @@ type ShownCourse struct {
 	Ratings       []ShownRating     `json:"ratings,omitempty" doc:"hidden from handlers until they are counted"`
 	Unrated       []string          `json:"unrated,omitzero" required:"false" doc:"parties that have given no verdict yet; from the check until the count, and hidden like ratings"`
 	ToCall        []string          `json:"to_call,omitzero" required:"false" doc:"those of unrated who can be called"`
+	Ceilings      []ShownCeiling    `json:"ceilings,omitempty" doc:"those of unrated whose verdict was taken back"`
 	Judgement     *ShownJudgement   `json:"judgement,omitempty"`
 	Round         int               `json:"round,omitempty" doc:"how often it was reopened"`
 	MergedInto    IncidentID        `json:"merged_into,omitempty"`
@@ -175,7 +176,7 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 	}
 	if !blind {
 		if i.Status == StatusVerified || i.Status == StatusFollowedUp {
-			c.Unrated, c.ToCall = i.unrated(), i.toCall()
+			c.Unrated, c.ToCall, c.Ceilings = i.unrated(), i.toCall(), ceilingsOf(i)
 		}
 		for _, v := range i.Ratings {
 			c.Ratings = append(c.Ratings, ShownRating{v.Party, v.Satisfaction, v.Words, Stamp(v.Ref.At)})
@@ -190,10 +191,25 @@ func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
 	return c
 }
 
+// ShownCeiling is the highest verdict that can still be written down for a party.
+type ShownCeiling struct {
+	Party        string       `json:"party"`
+	Satisfaction Satisfaction `json:"satisfaction"`
+}
+
+func ceilingsOf(i *Incident) (out []ShownCeiling) {
+	for _, party := range i.unrated() {
+		if before := RatedBefore(i, party, ""); before != "" {
+			out = append(out, ShownCeiling{party, before})
+		}
+	}
+	return out
+}
+
 // forHandler removes the other people involved and the public's verdicts.
 func (c *ShownCourse) forHandler() *ShownCourse {
 	c.Handlers, c.Checkers, c.Parties, c.Ratings, c.Judgement, c.InVillage = nil, nil, nil, nil, nil, false
-	c.Unrated, c.ToCall = nil, nil
+	c.Unrated, c.ToCall, c.Ceilings = nil, nil, nil
 	c.ForPost = nil // it may be what another reporter said
 	for k := range c.Turns {
 		c.Turns[k].Informants = nil

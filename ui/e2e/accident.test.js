@@ -84,7 +84,8 @@ inSmallCounty((seats) => {
     for (const phone of [wang, lin]) await phone.getByText(/请回吧/).waitFor();
     const people = await tab(desk, '人');
     await people.getByText(/报警已解除/).first().waitFor();
-    assert.doesNotMatch((await detail(desk).innerText()) + (await row.innerText()), /在路上|答应去|还缺/);
+    assert.doesNotMatch((await people.innerText()) + (await row.innerText()), /在路上|答应去|还缺/);
+    assert.equal(await detail(desk).getByText('还缺').count(), 0);
     await button(wang, '知道了').click();
     await button(wang, /交通事故/).first().click();
     await shot(wang, 'stood-down');
@@ -165,7 +166,7 @@ inSmallCounty((seats) => {
     await desk.reload();
     await onDuty(desk);
     await pane.getByText(/原来在路上的 3 人/).waitFor();
-    await pane.getByText(/现可通知 \d+ 人/).waitFor();
+    await pane.getByText(/现在叫得到 \d+ 人/).waitFor();
     assert.equal(await button(pane, '重办').count(), 0);
     await shot(desk, 'fire-ended');
     await desk.keyboard.press('Escape');

@@ -84,8 +84,19 @@ inCounty(['hancun-post'], (here) => {
     await caller.getByRole('dialog').getByRole('textbox').fill('东邻');
     await caller.getByRole('dialog').getByRole('button', { name: '确定' }).click();
     await detail(caller).getByText('东邻').first().waitFor();
-    await fill(caller, '回访', { 接通: true, 基本满意: true, 原话: '来得慢' });
+    await fill(caller, '回访', { 接通: true, 不评价: true });
     await status(caller, '已回访');
+
+    // That was a slip. What she writes down in its place cannot be higher.
+    await detail(caller).getByRole('button', { name: '按错了' }).click();
+    await detail(caller).getByText('报警人: 不评价').waitFor({ state: 'detached' });
+    await press(caller, '记评价');
+    const his = caller.getByRole('group', { name: '报警人的评价' });
+    await his.getByLabel('基本满意').check();
+    assert.equal(await his.getByLabel('满意', { exact: true }).count(), 0);
+    await his.getByLabel('原话').fill('来得慢');
+    await shot(caller, 'verdict-again');
+    await caller.getByRole('dialog').getByRole('button', { name: '确定' }).click();
     await detail(caller).getByRole('listitem').filter({ hasText: '报警人: 基本满意' }).first().waitFor();
     await status(li, '已回访');
     assert.equal(await detail(li).getByText('来得慢').count(), 0, 'the handler sees no verdict before it is counted');

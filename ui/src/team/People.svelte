@@ -76,9 +76,10 @@
     display: grid;
     grid-template-columns: 1fr 1fr;
     grid-auto-flow: dense;
-    gap: 0 6px;
+    gap: 6px;
   }
   .phone ul {
+    gap: 0;
     grid-template-columns: 1fr;
   }
   li {

@@ -1437,6 +1437,10 @@ export interface Shown {
   card: Card;
   category: string;
   /**
+   * those of unrated whose verdict was taken back
+   */
+  ceilings?: ShownCeiling[];
+  /**
    * the cell whose record holds it
    */
   cell: string;
@@ -1994,6 +1998,10 @@ export interface Caller {
   lost?: boolean;
   name?: string;
   number?: string;
+}
+export interface ShownCeiling {
+  party: string;
+  satisfaction: 'satisfied' | 'partly' | 'unsatisfied' | 'no_opinion';
 }
 export interface ShownChase {
   /**
@@ -5281,6 +5289,10 @@ export interface IncidentDetail {
   cancel_reason?: string;
   card: Card;
   category: string;
+  /**
+   * those of unrated whose verdict was taken back
+   */
+  ceilings?: ShownCeiling[];
   /**
    * the cell whose record holds it
    */

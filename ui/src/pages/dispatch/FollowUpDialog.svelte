@@ -7,7 +7,7 @@
   import Dialog from '../../parts/Dialog.svelte';
   import { partyWords } from '../../words/phrases';
   import { say, sayName } from '../../words/words.svelte';
-  import { type FollowUp, followUpActions, satisfactions, unratedParties } from './followup';
+  import { type FollowUp, followUpActions, unratedParties, verdictsFor } from './followup';
   import { allMergedInto } from './merged';
   import { titleWords } from './titles';
 
@@ -58,7 +58,7 @@
       {@const said = form.verdicts[party]}
       <fieldset>
         <legend>{say('course.verdict', { party: partyWords(party) })}</legend>
-        {#each [...satisfactions, undefined] as satisfaction (satisfaction ?? '')}
+        {#each [...verdictsFor(i, party), undefined] as satisfaction (satisfaction ?? '')}
           <label class="choice">
             <input type="radio" name="verdict{k}" checked={said?.satisfaction === satisfaction} onchange={() => note(party, { satisfaction })} />
             {satisfaction ? sayName('rating', satisfaction) : say('course.verdict.open')}

@@ -4,7 +4,7 @@
   import { pointOf } from '../../lib/geo/geo';
   import type { Slip } from '../../lib/incident/slips';
   import Undo from '../../parts/Undo.svelte';
-  import { ringWords } from '../../words/phrases';
+  import { say } from '../../words/words.svelte';
   import { Forecaster } from './forecaster.svelte';
 
   // What was done last and can be taken back. Where that sounds an alarm again: how many people its ring reaches now.
@@ -13,19 +13,22 @@
   const point = $derived(pointOf(i.place));
   const wide = $derived(i.waves?.some((w) => w.wide) ?? false);
   const forecast = new Forecaster(() => desk, () => (slip?.ring && point ? `category=${i.category}&lon=${point.lon}&lat=${point.lat}&wide=${wide}` : ''));
-  const reaches = $derived(slip?.ring ? forecast.ringWords(slip.ring) : '');
+  const reaches = $derived(forecast.said?.rings.find((r) => r.ring === slip?.ring)?.reachable);
 </script>
 
 {#if slip ?? i.undoing}
   <div>
     <Undo {desk} incident={i} />
-    {#if reaches}<p class="quiet"><small>{ringWords(slip?.ring ?? 0)} {reaches}</small></p>{/if}
+    {#if reaches !== undefined && !i.undoing}<p class="quiet"><small>{say('call.reaches', { n: reaches })}</small></p>{/if}
   </div>
 {/if}
 
 <style>
   div {
     flex: none;
-    margin-bottom: 8px;
+    margin: 4px 0;
+    padding: 4px 4px 4px 12px;
+    border-radius: 16px;
+    background: var(--panel);
   }
 </style>

@@ -1,7 +1,14 @@
 import type { Action, Shown } from '../../lib/api/api';
 import { factsOf } from '../../lib/api/earlier';
 
-export const satisfactions = ['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const;
+const satisfactions = ['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const;
+
+/** The verdicts that a station accepts for a party: after one was taken back, none that is higher. As alerts.satisfactions. */
+export function verdictsFor(i: Shown, party: string): (typeof satisfactions)[number][] {
+  const rising: string[] = ['unsatisfied', 'partly', 'no_opinion', 'satisfied'];
+  const ceiling = i.ceilings?.find((c) => c.party === party)?.satisfaction ?? 'satisfied';
+  return satisfactions.filter((s) => rising.indexOf(s) <= rising.indexOf(ceiling));
+}
 
 /** Whether the incident was checked and nobody has to be called about it. */
 export const needsNoCall = (i: Shown): boolean =>
