@@ -125,10 +125,10 @@ inSmallCounty((seats) => {
     await hasFewControls('taken');
 
     // Of two who were sent, the first is the wrong one.
-    for (const name of ['孙磊', '王强']) await send(desk, name);
+    for (const name of ['高原', '王强']) await send(desk, name);
     await pane.getByText('已派王强').waitFor();
     await hasFewControls('sent');
-    await (await tab(desk, '经过')).getByText('已派孙磊').waitFor();
+    await (await tab(desk, '经过')).getByText('已派高原').waitFor();
     await shot(desk, 'fire-slips');
     await button(pane.getByRole('tabpanel'), '按错了').click();
     await until(async () => (await shown()).assigned.map((a) => a.person).join() === helpers[2].id);
@@ -179,6 +179,8 @@ inSmallCounty((seats) => {
     for (const kind of ['accepted', 'on_scene']) await all(kind);
     await until(async () => (await (await tab(desk, '人')).getByRole('listitem').filter({ hasText: '到场' }).count()) === 3);
     await hasFewControls('there');
+    await press(desk, '停止呼叫');
+    await pane.getByText('李静已停止呼叫').waitFor();
 
     // A duplicate is merged, not cancelled. What is not alike is listed only on search.
     await zhao.post('/v1/alerts', { category: 'other', place: { grid: 'hancun' }, source: 'phone', note: '路口积水' });
