@@ -3,6 +3,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { pointOf } from '../../lib/geo/geo';
   import { Draft } from '../../lib/outbox/draft.svelte';
+  import { dispatchRoles, policeRoles } from '../../lib/session/session.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { ringWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
@@ -26,6 +27,8 @@
   const form = draft.value;
 
   const category = $derived(desk.county.category(i.category));
+  /** It calls only the police, and the public may be called too. As alerts.Category.PoliceOnly. */
+  const mayWiden = $derived(category?.police_only && !category.sealed && !i.sealed && !category.handles?.every((r) => [...policeRoles, ...dispatchRoles].includes(r)));
   /** An alarm that has ended, or never sounded, begins with the nearest. */
   const widest = $derived(i.alarm.open ? Math.max(0, ...i.waves.filter((w) => !w.around).map((w) => w.ring)) : 0);
   const wider = $derived((category?.rings ?? usual).filter((r) => r > widest));
@@ -66,7 +69,7 @@
       {/if}
       <label>{say('call.words')}<input bind:value={form.words} maxlength="200" autocomplete="off" /></label>
     </div>
-    {#if category?.police_only || category?.wakes}<label class="choice"><input type="checkbox" bind:checked={form.wide} /> {say('call.wide')}</label>{/if}
+    {#if mayWiden}<label class="choice"><input type="checkbox" bind:checked={form.wide} /> {say('call.wide')}</label>{/if}
     <div class="choices" role="group" aria-labelledby="whom">
       <p class="quiet" id="whom">{say('call.whom')}</p>
       {#each wider.length ? wider : [county] as ring, k (ring)}

@@ -19,7 +19,9 @@
 <Dialog title={say(edits ? 'desk.edit.title' : 'desk.particulars.title', { what: titleWords(desk, i) })} {close} wide={edits}>
   <div class:edits>
     {#if edits}<EditForm {desk} incident={i} {close} />{/if}
-    <section aria-label={say('desk.particulars')}><Particulars {desk} incident={i} answers={!edits} /></section>
+    <!-- It scrolls, so keys have to reach it. -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <section aria-label={say('desk.particulars')} tabindex="0"><Particulars {desk} incident={i} answers={!edits} /></section>
   </div>
 </Dialog>
 
@@ -29,10 +31,16 @@
     grid-template-columns: minmax(0, 4fr) minmax(0, 3fr);
     align-items: start;
     gap: 16px 28px;
+    max-height: calc(100vh / var(--zoom, 1) - 180px);
+  }
+  .edits section {
+    max-height: inherit;
+    overflow-y: auto;
   }
   @media (max-width: 800px) {
     .edits {
       grid-template-columns: minmax(0, 1fr);
+      max-height: none;
     }
   }
 </style>

@@ -88,58 +88,60 @@
 
 <!-- A report without a position must not hold up the other fields. -->
 <form onsubmit={submit} novalidate={!changed.report && !changed.sighting}>
-  <div class="pair">
-    {#if seen.may?.includes('corrected')}
-      <label>
-        {say('dispatch.new.category')}
-        <select bind:value={correction.value.category} data-first>
-          <option value="">{categoryWords(from, seen.category)}</option>
-          {#each others as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
-        </select>
-      </label>
-    {/if}
-    {#if may(seen, 'graded') && !to}
-      <label>
-        {say('dispatch.new.grade')}
-        <select bind:value={grading.value.grade}>
-          {#each grades as g (g)}<option value={g}>{say(`grade.${g}`)}</option>{/each}
-        </select>
-      </label>
-    {/if}
-  </div>
-  {#if seen.may?.includes('corrected')}<PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />{/if}
-  {#if changed.report || changed.grade}<label>{say('dispatch.reason')}<input bind:value={correction.value.words} maxlength="200" autocomplete="off" /></label>{/if}
-  {#if to && calls(i, to) && !i.sealed && place.lon !== undefined}
-    <Forecast {desk} query={`category=${to.id}&lon=${place.lon}&lat=${place.lat}`} rings={to.rings.slice(0, 1)} />
-  {/if}
-  {#if asks && from}
-    {#if shown.length}
-      <fieldset>
-        <legend class="quiet">{say('desk.describe.seen')}</legend>
-        <Questions
-          category={withoutLastSeen({ ...from, asks: shown }, asksLastSeen(seen), told)}
-          answers={{ ...told, ...description.value.answers }}
-          change={(q, a) => (description.value.answers = { ...description.value.answers, [q]: a })}
-        />
-        <PhotoInput bind:photo />
-      </fieldset>
-    {/if}
-    <Questions
-      category={withoutLastSeen({ ...from, asks: askedOnly }, asksLastSeen(seen), told)}
-      answers={{ ...told, ...questions.value.answers }}
-      change={(q, a) => (questions.value.answers = { ...questions.value.answers, [q]: a })}
-    />
-  {/if}
-  {#if asksLastSeen(seen)}
-    <LastSeenFields county={desk.county} incident={i} bind:at={sighting.value.at} bind:place={sighting.value.place} required={sighting.value.at !== ''} />
-  {/if}
-  <WayRow {desk} incident={i} />
-  {#if !seen.silent && may(seen, 'asked')}
+  <div class="fields">
     <div class="pair">
-      <label>{say('desk.caller.number')}<input type="tel" bind:value={caller.value.number} maxlength="40" autocomplete="off" /></label>
-      <label>{say('desk.caller.name')}<input bind:value={caller.value.name} maxlength="40" autocomplete="off" /></label>
+      {#if seen.may?.includes('corrected')}
+        <label>
+          {say('dispatch.new.category')}
+          <select bind:value={correction.value.category} data-first>
+            <option value="">{categoryWords(from, seen.category)}</option>
+            {#each others as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
+          </select>
+        </label>
+      {/if}
+      {#if may(seen, 'graded') && !to}
+        <label>
+          {say('dispatch.new.grade')}
+          <select bind:value={grading.value.grade}>
+            {#each grades as g (g)}<option value={g}>{say(`grade.${g}`)}</option>{/each}
+          </select>
+        </label>
+      {/if}
     </div>
-  {/if}
+    {#if seen.may?.includes('corrected')}<PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />{/if}
+    {#if changed.report || changed.grade}<label>{say('dispatch.reason')}<input bind:value={correction.value.words} maxlength="200" autocomplete="off" /></label>{/if}
+    {#if to && calls(i, to) && !i.sealed && place.lon !== undefined}
+      <Forecast {desk} query={`category=${to.id}&lon=${place.lon}&lat=${place.lat}`} rings={to.rings.slice(0, 1)} />
+    {/if}
+    {#if !seen.silent && may(seen, 'asked')}
+      <div class="pair">
+        <label>{say('desk.caller.number')}<input type="tel" bind:value={caller.value.number} maxlength="40" autocomplete="off" /></label>
+        <label>{say('desk.caller.name')}<input bind:value={caller.value.name} maxlength="40" autocomplete="off" /></label>
+      </div>
+    {/if}
+    {#if asks && from}
+      {#if shown.length}
+        <fieldset>
+          <legend class="quiet">{say('desk.describe.seen')}</legend>
+          <Questions
+            category={withoutLastSeen({ ...from, asks: shown }, asksLastSeen(seen), told)}
+            answers={{ ...told, ...description.value.answers }}
+            change={(q, a) => (description.value.answers = { ...description.value.answers, [q]: a })}
+          />
+          <PhotoInput bind:photo />
+        </fieldset>
+      {/if}
+      <Questions
+        category={withoutLastSeen({ ...from, asks: askedOnly }, asksLastSeen(seen), told)}
+        answers={{ ...told, ...questions.value.answers }}
+        change={(q, a) => (questions.value.answers = { ...questions.value.answers, [q]: a })}
+      />
+    {/if}
+    {#if asksLastSeen(seen)}
+      <LastSeenFields county={desk.county} incident={i} bind:at={sighting.value.at} bind:place={sighting.value.place} required={sighting.value.at !== ''} />
+    {/if}
+    <WayRow {desk} incident={i} />
+  </div>
   <div class="foot">
     <div class="follows" aria-live="polite">
       {#if to}
@@ -154,6 +156,19 @@
 </form>
 
 <style>
+  /* What follows and the button stay in view; only the fields scroll. */
+  form {
+    grid-template-rows: minmax(0, 1fr) auto;
+    max-height: inherit;
+  }
+  .fields {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 12px;
+    margin: 0 -8px;
+    padding: 0 8px 6px;
+    overflow-y: auto;
+  }
   .pair {
     display: flex;
     gap: 12px;
@@ -169,19 +184,9 @@
     border: 1px solid var(--line);
     border-radius: 12px;
   }
-  /* What follows and the button stay in view when the form scrolls. */
   .foot {
-    position: sticky;
-    z-index: 1001; /* above the map's controls */
-    bottom: -20px; /* the dialog's padding */
     display: grid;
     gap: 8px;
-    padding: 6px 0 12px;
-    background: var(--ground);
-  }
-  form :global(input),
-  form :global(select) {
-    scroll-margin-bottom: 160px; /* clear of the foot when it gets the focus */
   }
   .follows {
     display: grid;

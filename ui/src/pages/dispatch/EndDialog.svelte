@@ -59,12 +59,14 @@
 
 <Dialog title={say('desk.end.title', { what: titleWords(desk, i) })} {close}>
   <form onsubmit={(e) => e.preventDefault()}>
-    <label>{say('desk.end.words')}<textarea rows="2" bind:value={draft.value.words} maxlength="1000"></textarea></label>
-    {#if may(i, 'resolved')}<PhotoInput bind:photo />{/if}
+    <div class="said">
+      <label>{say('desk.end.words')}<textarea rows="2" bind:value={draft.value.words} maxlength="1000"></textarea></label>
+      {#if may(i, 'resolved')}<PhotoInput bind:photo small />{/if}
+    </div>
     <TimersEnd {desk} incident={i} />
     {#if people}<p class="notice" role="note">{say(i.alarm.open ? 'desk.end.home' : 'desk.end.told', { n: people })}</p>{/if}
     <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-    <div role="group" aria-labelledby="why" tabindex="-1" data-first={reasons.some(isClaimed) ? undefined : ''} onkeydown={keydown}>
+    <div class="reasons" role="group" aria-labelledby="why" tabindex="-1" data-first={reasons.some(isClaimed) ? undefined : ''} onkeydown={keydown}>
       <p class="quiet" id="why">{say(isClosed(i) ? 'why.ended' : 'desk.end.why')}</p>
       {#each reasons as r, k (r.code ?? r.kind)}
         {@const [missing] = r.kind === 'resolved' ? missingSteps(i, category, r.code) : []}
@@ -94,7 +96,16 @@
 </Dialog>
 
 <style>
-  div {
+  .said {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: flex-end;
+    gap: 8px;
+  }
+  label {
+    flex: 1 1 60%;
+  }
+  .reasons {
     display: grid;
     gap: 6px;
     outline: none;

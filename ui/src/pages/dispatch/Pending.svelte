@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Action, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import type { Item } from '../../lib/outbox/outbox.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import { say, type Key } from '../../words/words.svelte';
   import { zh } from '../../words/zh';
@@ -8,8 +9,9 @@
   // This desk's actions on the incident that are not on the record yet.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
 
+  const isUndo = ({ body }: Item): boolean => 'kind' in body && body.kind === 'taken_back'; // it has a line of its own
   const going = $derived(
-    desk.outbox.items.filter((x) => x.path === `/v1/incidents/${i.id}/events` && x.state !== 'refused' && !x.kept?.recorded),
+    desk.outbox.items.filter((x) => x.path === `/v1/incidents/${i.id}/events` && x.state !== 'refused' && !x.kept?.recorded && !isUndo(x)),
   );
 
   function word(action: Action): string {
