@@ -21,7 +21,7 @@ inSmallCounty((seats) => {
     const [desk, kiosk, gao, lin, wang] = await Promise.all([
       seats.desk(), seats.kiosk(), seats.phone('vol-gao', { at: xinzhuang }), seats.phone('vol-lin', { at: xinzhuang }), seats.phone('officer-wang'),
     ]);
-    const row = queue(desk).getByRole('button', { name: /交通事故/ });
+    const row = queue(desk).getByRole('button', { name: /出车祸了/ });
     const step = detail(desk).getByRole('region', { name: '下一步' });
 
     await raise(kiosk, 'traffic');
@@ -55,7 +55,7 @@ inSmallCounty((seats) => {
     await desk.getByRole('alert').getByText(/已按回答更正 · 一级/).waitFor();
     await (await tab(desk, '经过')).getByText(/提为一级.*有没有人受伤：有/).waitFor();
     assert.equal(await (await tab(desk, '经过')).getByText('已按回答更正').count(), 3);
-    await desk.getByRole('banner').getByRole('button', { name: /一级.*交通事故.*柴庄子村/ }).waitFor();
+    await desk.getByRole('banner').getByRole('button', { name: /一级.*出车祸了.*柴庄子村/ }).waitFor();
     await shot(desk, 'red');
     await button(detail(desk), /^签收/).click();
     for (const phone of [wang, lin]) {
@@ -83,11 +83,11 @@ inSmallCounty((seats) => {
     await li.post(`/v1/incidents/${id}/events`, { kind: 'stood_down', reason: '伤者已送医' });
     for (const phone of [wang, lin]) await phone.getByText(/请回吧/).waitFor();
     const people = await tab(desk, '人');
-    await people.getByText(/报警已解除/).first().waitFor();
+    await people.getByText(/报警已结束/).first().waitFor();
     assert.doesNotMatch((await people.innerText()) + (await row.innerText()), /在路上|答应去|还缺/);
     assert.equal(await detail(desk).getByText('还缺').count(), 0);
     await button(wang, '知道了').click();
-    await button(wang, /交通事故/).first().click();
+    await button(wang, /出车祸了/).first().click();
     await shot(wang, 'stood-down');
     const word = await more(wang, '反馈情况');
     await word.getByRole('textbox').fill('半路遇到救护车');
@@ -154,6 +154,7 @@ inSmallCounty((seats) => {
 
     for (const kind of ['accepted', 'en_route']) await all(kind);
     await until(async () => (await pane.getByRole('listitem').filter({ hasText: '在路上' }).count()) === 3);
+    await button(pane, '按错了').waitFor({ state: 'detached' }); // he has answered
     await hasFewControls('coming');
 
     // The ending is a slip. It stays selected across a reload, and is found again at the foot of the queue.
@@ -166,6 +167,7 @@ inSmallCounty((seats) => {
     await desk.reload();
     await onDuty(desk);
     await pane.getByText(/原来在路上的 3 人/).waitFor();
+    await pane.getByText('里面有没有人：有').first().waitFor();
     await pane.getByText(/现在叫得到 \d+ 人/).waitFor();
     assert.equal(await button(pane, '重办').count(), 0);
     await shot(desk, 'fire-ended');
