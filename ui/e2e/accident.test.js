@@ -113,7 +113,6 @@ inSmallCounty((seats) => {
       const behind = await countControls(pane.getByRole('group', { name: '更多' }));
       await shot(desk, `fire-${state}-more`);
       await desk.keyboard.press('Escape');
-      console.log('COUNT', state, inView, behind);
       assert.ok(inView <= 10 && behind <= 6, `${state}: ${inView} controls, and ${behind} behind 更多`);
     }
 

@@ -81,6 +81,13 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
   await select(desk, /路灯、水电、路坏了/);
+  // The wrong department is taken back.
+  await press(desk, '转交部门');
+  await desk.getByRole('dialog').getByRole('button', { name: '法院' }).click();
+  await detail(desk).getByText('已转给法院').waitFor();
+  await detail(desk).getByRole('button', { name: '按错了' }).click();
+  await detail(desk).getByRole('list', { name: '部门办理' }).waitFor({ state: 'detached' });
+
   let touches = 0;
   const touch = async (what) => {
     await what.click();
