@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { before, test } from 'node:test';
 import { device } from './chromium.js';
 import { stations } from './county.js';
-import { end, press, sayWhere, select, send } from './desk.js';
+import { end, sayWhere, select, send } from './desk.js';
 import { matter } from './firstpage.js';
 import { choose } from './front.js';
 import { inCounty } from './incounty.js';
