@@ -167,7 +167,7 @@ test('notes reach dispatchers and never the public side; the end reaches all who
   await queue(dispatch).getByRole('button', { name: /被人带走了/ }).click();
   await detail(dispatch).getByText(secret).first().waitFor();
   await end(dispatch.page, '不用去人了', '人已找到');
-  await volunteer.page.getByRole('dialog', { name: '报警已结束' }).waitFor();
+  await volunteer.page.getByRole('alert').getByText('报警已结束').waitFor();
   await neighbour.page.getByRole('alertdialog').waitFor({ state: 'detached' });
   await kiosk.page.getByText('报警已结束').waitFor();
   await shot(volunteer.page, 'patrol-stood-down');
