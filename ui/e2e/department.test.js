@@ -4,7 +4,7 @@ import { after, before, beforeEach, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { press, select } from './desk.js';
+import { end, press, select } from './desk.js';
 import { matter } from './firstpage.js';
 import { choose } from './front.js';
 import { onDuty } from './seats.js';
@@ -81,6 +81,13 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await kiosk.getByRole('button', { name: '确认上报' }).click();
 
   await select(desk, /路灯、水电、路坏了/);
+  // The wrong department is taken back.
+  await press(desk, '转交部门');
+  await desk.getByRole('dialog').getByRole('button', { name: '法院' }).click();
+  await detail(desk).getByText('已转给法院').waitFor();
+  await detail(desk).getByRole('button', { name: '按错了' }).click();
+  await detail(desk).getByRole('list', { name: '部门办理' }).waitFor({ state: 'detached' });
+
   let touches = 0;
   const touch = async (what) => {
     await what.click();
@@ -119,10 +126,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await answer.getByText('换了灯泡和熔断器').waitFor();
   await answer.getByRole('button', { name: '看大图' }).waitFor();
   await shot(desk, 'desk');
-  await detail(desk).getByRole('button', { name: /^办结/ }).click();
-  const end = desk.getByRole('dialog');
-  await end.getByLabel(/^\s*结果/).selectOption({ label: '已修复' });
-  await end.getByRole('button', { name: '确定' }).click();
+  await end(desk, '已修复 ?经办人报的');
   await detail(desk).locator('.state').getByText('已结束', { exact: true }).waitFor();
 
   await power.getByText('已结束', { exact: true }).waitFor();
