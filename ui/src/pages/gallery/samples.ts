@@ -37,6 +37,7 @@ function desk(feed: object, session: object = {}): Desk {
     sound: { play: nothing },
     outbox: { items: [], forget: nothing },
     notices: [],
+    unreferred: [],
     dismiss: nothing,
   } as unknown as Desk;
 }
@@ -47,6 +48,7 @@ export const ending = desk({ state: 'up', lastMessageAt: now + 60 * minute }, { 
 export const refused = {
   ...connected,
   notices: [{ id: 'n', incident: '', code: 'assigned_already', reason: '已派马军', by: 'li', at: ago(1) }],
+  unreferred: [],
 } as unknown as Desk;
 
 const sound = (more: object): Sound => ({ locked: false, mutedUntil: 0, muteReason: '', unlock: nothing, unmute: nothing, play: nothing, ...more }) as unknown as Sound;
