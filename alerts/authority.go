@@ -212,10 +212,11 @@ func (r *Rules) full(roles []Role, i *Incident) bool {
 
 // verdictsHiddenFrom reports whether the person handled the incident and some verdicts on it are not counted yet.
 func (i *Incident) verdictsHiddenFrom(p PersonID) bool {
-	if len(i.Ratings) == 0 || i.Status.rank() >= StatusJudged.rank() {
+	if len(i.Ratings) == 0 && !i.Status.Waits() || i.Status.rank() >= StatusJudged.rank() {
 		return false
 	}
-	return participationOf(i.Handlers, p) != nil || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return participationOf(m.Handlers, p) != nil })
+	handled := participationOf(i.Handlers, p) != nil || slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return participationOf(m.Handlers, p) != nil })
+	return handled && (len(i.Ratings) > 0 || len(ceilingsOf(i)) > 0)
 }
 
 // Full reports whether a disclosure class gives full access.

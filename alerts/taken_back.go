@@ -6,7 +6,7 @@ import (
 )
 
 // A slip costs one touch. Taking it back is a fact, after which the history is folded anew without the slip. A fact never opens
-// or closes an incident: where that is needed, a post or centre signs it, with the reason ReasonMistake. slips.go says what can be
+// or closes an incident: where that is needed, a post or centre signs it, with the reason ReasonMistake. undo.go says what can be
 // taken back.
 
 // TakenBack (按错了) takes back an earlier event. Both stay in the history.

@@ -2,7 +2,7 @@
   import type { Shown } from '../lib/api/api';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { isAhead, isUnsent, sentTo } from '../lib/duty/ownactions';
-  import { askedAgain, slipsOf, type Slip } from '../lib/incident/slips';
+  import { askedAgain, slipsOf, type Slip } from '../lib/incident/undo';
   import { clock } from '../lib/time/clock.svelte';
   import { codeWords, ringWords } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
@@ -27,6 +27,8 @@
         return say('undo.rated', { verdict: sayName('rating', about) });
       case 'raised':
         return say('undo.raised');
+      case 'stood_down':
+        return say('undo.stood_down');
       default:
         return say('undo.ended');
     }

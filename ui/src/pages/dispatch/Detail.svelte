@@ -5,7 +5,7 @@
   import type { Candidate, Candidates, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isClosed } from '../../lib/incident/closed';
-  import { slipsOf } from '../../lib/incident/slips';
+  import { slipsOf } from '../../lib/incident/undo';
   import { attentionOf } from '../../lib/talk/channel.svelte';
   import { hasMessages, unreadMessages } from '../../lib/talk/messages';
   import { clock } from '../../lib/time/clock.svelte';

@@ -2,7 +2,7 @@
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { pointOf } from '../../lib/geo/geo';
-  import type { Slip } from '../../lib/incident/slips';
+  import type { Slip } from '../../lib/incident/undo';
   import Undo from '../../parts/Undo.svelte';
   import { say } from '../../words/words.svelte';
   import { Forecaster } from './forecaster.svelte';

@@ -5,7 +5,7 @@
   import { isClosed } from '../../lib/incident/closed';
   import { shortNumber } from '../../lib/incident/number';
   import { isAllowedFor, missingSteps, nextPossibleStep } from '../../lib/incident/requiredsteps';
-  import { slipsOf } from '../../lib/incident/slips';
+  import { slipsOf } from '../../lib/incident/undo';
   import { clock } from '../../lib/time/clock.svelte';
   import type { TeamMap } from '../../team/teammap.svelte';
   import { codedWords } from '../../words/phrases';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { lastOf } from '../../lib/browser/last';
-  import { slipsOf } from '../../lib/incident/slips';
+  import { slipsOf } from '../../lib/incident/undo';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { clock } from '../../lib/time/clock.svelte';

@@ -20,7 +20,7 @@
   import ReportBar from './ReportBar.svelte';
   import RestLine from './RestLine.svelte';
   import Reviews from './Reviews.svelte';
-  import { isUndoable } from './slips';
+  import { isUndoable } from './undo';
 
   // The header, the bar and the buttons stay; only the list scrolls.
   const { desk, incidents, due, mapped, bar, warnings, read, select, open }: {

@@ -7,7 +7,7 @@
   import { say } from '../../words/words.svelte';
   import Closing from './Closing.svelte';
   import Slip from './Slip.svelte';
-  import { isTakingBack, stands } from './slips';
+  import { isTakingBack, stands } from './undo';
 
   // Who has the small matter that was just reported from this phone, and the way to take it back.
   const { desk, sent, dropped }: { desk: Desk; sent: Item; /** it was taken back before it left */ dropped: () => void } = $props();

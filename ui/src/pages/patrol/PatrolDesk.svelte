@@ -39,7 +39,7 @@
   import PhoneBars from './PhoneBars.svelte';
   import ReportChoice from './ReportChoice.svelte';
   import ReportForm from './ReportForm.svelte';
-  import { isUndoable } from './slips';
+  import { isUndoable } from './undo';
   import StoreTasks from './StoreTasks.svelte';
   import SupportScreen from './SupportScreen.svelte';
   import Undoable from './Undoable.svelte';

@@ -6,7 +6,7 @@
   import { codeWords } from '../../words/phrases';
   import { roleName } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
-  import { isTakingBack, mayTakeBack, takeBack, unsentSlip } from './slips';
+  import { isTakingBack, mayTakeBack, takeBack, unsentSlip } from './undo';
 
   // What this person did last, with 按错了, whether it is still on this phone or a station has it.
   const { desk, incident, report, dropped }: {

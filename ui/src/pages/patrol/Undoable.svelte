@@ -4,7 +4,7 @@
   import { device, readJSON, writeJSON } from '../../lib/browser/storage';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { sentTo } from '../../lib/duty/ownactions';
-  import { isSlip } from './slips';
+  import { isSlip } from './undo';
 
   // A new page gets no frames of closed incidents. This remembers in which ones the person may still take something back, and
   // requests them. It shows nothing.

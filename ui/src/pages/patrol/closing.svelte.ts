@@ -6,7 +6,7 @@ import { participationOf, redoOf } from '../../lib/incident/participation';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import type { Item } from '../../lib/outbox/outbox.svelte';
 import { isAhead, isUnsent, sentTo } from '../../lib/duty/ownactions';
-import { sendTogether, stands } from './slips';
+import { sendTogether, stands } from './undo';
 
 // How a worker reports an outcome, and what her phone shows until a station has closed the matter upon it.
 

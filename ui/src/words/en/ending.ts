@@ -35,6 +35,7 @@ export const enEnding: Record<keyof typeof zhEnding, string> = {
   'undo.assigned': '{who} was sent',
   'undo.outcome': 'Outcome reported: {what}',
   'undo.rated': 'Verdict given: {verdict}',
+  'undo.stood_down': 'The alarm has ended; the matter goes on',
   'undo.ended': 'Ended',
   'undo.rings': 'Taking it back rings people again: {ring}',
   'undo.rings.asks': 'Taking it back rings the {n} who were on their way, and others: {ring}',

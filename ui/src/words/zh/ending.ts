@@ -34,6 +34,7 @@ export const zhEnding = {
   'undo.assigned': '已派{who}',
   'undo.outcome': '已报结果：{what}',
   'undo.rated': '已评价：{verdict}',
+  'undo.stood_down': '报警已结束，事情接着办',
   'undo.ended': '已结束',
   'undo.rings': '按“按错了”会重新叫{ring}的人',
   'undo.rings.asks': '按“按错了”会再叫原来在路上的 {n} 人，和{ring}的人',

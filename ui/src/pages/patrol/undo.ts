@@ -2,7 +2,7 @@ import type { Action, Shown } from '../../lib/api/api';
 import { newID } from '../../lib/browser/ids';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { isUnsent, sentTo } from '../../lib/duty/ownactions';
-import { slipsOf } from '../../lib/incident/slips';
+import { slipsOf } from '../../lib/incident/undo';
 import { eventOf, incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
 
 // An entry, a referral and an outcome are sent at once, and can be taken back. The station offers that for what it has;
