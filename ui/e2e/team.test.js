@@ -297,7 +297,7 @@ test('the leader and the desk redraw the sectors', async () => {
   li.on('pageerror', (e) => failures.push(`desk: ${e.stack}`));
   await county.enter(li, 'hancun-post', '/dispatch', 'disp-li');
   await select(li, /走丢了/);
-  await (await deskTab(li, '人')).getByRole('button', { name: /林晓 在找 \d+ 号片/ }).waitFor();
+  await (await deskTab(li, '人')).getByRole('listitem').filter({ hasText: /林晓\s*在找 \d+ 号片/ }).waitFor();
   const list = await deskTab(li, '分片');
   await list.getByRole('button', { name: /林晓(在找|，找了)/ }).waitFor();
   await list.getByRole('button', { name: /没人找/ }).last().click();

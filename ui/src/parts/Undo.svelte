@@ -9,7 +9,14 @@
   import { say, sayName } from '../words/words.svelte';
 
   // What was just done, and the button that takes it back.
-  const { desk, incident: i, slip: chosen }: { desk: Desk; incident: Shown; /** Without it, the latest. */ slip?: Slip | undefined } = $props();
+  const { desk, incident: i, slip: chosen, inRing }: {
+    desk: Desk;
+    incident: Shown;
+    /** Without it, the latest. */
+    slip?: Slip | undefined;
+    /** How many people the ring of an alarm has, if that is known. */
+    inRing?: number | undefined;
+  } = $props();
 
   const slip = $derived(chosen ?? slipsOf(i, clock.now).pop());
   const sent = $derived(sentTo(desk, i.id, ['taken_back']).find((item) => item.body.event === slip?.event && item.state !== 'refused'));
@@ -36,7 +43,8 @@
 
   function rings(u: Slip): string {
     const [ring, n] = [ringWords(u.ring ?? 0), askedAgain(u, desk.county.incidents.values()).length];
-    return say(n ? 'undo.rings.asks' : 'undo.rings', { ring, n });
+    const who = say(inRing === undefined ? 'undo.ring' : 'undo.ring.people', { ring, n: inRing ?? 0 });
+    return say(n ? 'undo.rings.asks' : 'undo.rings', { who, n });
   }
 </script>
 

@@ -4,7 +4,6 @@
   import { pointOf } from '../../lib/geo/geo';
   import type { Slip } from '../../lib/incident/undo';
   import Undo from '../../parts/Undo.svelte';
-  import { say } from '../../words/words.svelte';
   import { Forecaster } from './forecaster.svelte';
 
   // What was done last and can be taken back. Where that sounds an alarm again: how many people its ring reaches now.
@@ -17,10 +16,7 @@
 </script>
 
 {#if slip ?? i.undoing}
-  <div>
-    <Undo {desk} incident={i} />
-    {#if reaches !== undefined && !i.undoing}<p class="quiet"><small>{say('call.reaches', { n: reaches })}</small></p>{/if}
-  </div>
+  <div><Undo {desk} incident={i} inRing={reaches} /></div>
 {/if}
 
 <style>

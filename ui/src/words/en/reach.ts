@@ -48,7 +48,6 @@ export const enReach: Record<keyof typeof zhReach, string> = {
   'call.words': 'Reason (optional)',
   'call.wide': 'Call the public too',
   'call.stop': 'Stop calling',
-  'call.reaches': 'People within that ring who can be reached now: {n}',
   'call.stopped': '{who} stopped the calls: nobody is called and nothing is handed up automatically',
   'escalation.named': 'You are asked to come, by name',
   'patrol.waiting': '{n} more alarms; they sound once you are done here',

@@ -47,7 +47,6 @@ export const zhReach = {
   'call.words': '原因（可不填）',
   'call.wide': '也叫群众',
   'call.stop': '停止呼叫',
-  'call.reaches': '这个范围里现在叫得到 {n} 人',
   'call.stopped': '{who}已停止呼叫：系统不再自动叫人和上报',
   'escalation.named': '点名请您前往',
   'patrol.waiting': '另有 {n} 件急事，等您忙完这件再响铃',
