@@ -29,6 +29,7 @@ var limitSources = map[string]string{
 	"departments that one incident is referred to":  "alerts maxReferrals",
 	"requests to reopen one incident":               "alerts MaxReopenRequests",
 	"a move of an alarm that keeps its refusals":    "alerts movedFrom",
+	"taking back a slip":                            "alerts UndoFor",
 	"a check-in timer":                              "alerts minCheckIn MaxCheckIn",
 	"receipt numbers tried at a kiosk":              "node/web/internal/session lookupRate",
 	"wrong PINs for one report":                     "node/web pinRate",
