@@ -105,12 +105,8 @@ async function residents() {
   await cadre.getByLabel(/^通知内容/).fill('明天上午八点到十二点停水，请提前存水。');
   await press(cadre, '发布');
   const kiosk = await onDuty(village, '/kiosk', screen);
-  const notice = kiosk.getByRole('button', { name: /^村里通知/ });
-  await notice.waitFor();
+  await kiosk.getByRole('button', { name: /^村里通知/ }).waitFor();
   await picture(kiosk, 'kiosk');
-  await notice.click();
-  await kiosk.getByRole('region', { name: '建议和答复' }).waitFor();
-  await picture(kiosk, 'affairs');
   const resident = await visit(post, `/report#for=${village}`, handset);
   await resident.getByRole('button', { name: /^村里通知/ }).waitFor();
   await picture(resident, 'report-narrow');
@@ -144,12 +140,6 @@ async function fire() {
   await press(phone, '我去');
   await select(desk, /着火了/);
   await picture(desk, 'desk');
-  await phone.getByRole('note').getByText(/消火栓/).waitFor();
-  await picture(phone, 'nearby-narrow');
-  await press(phone, '定时报平安');
-  await press(phone, '30 分钟');
-  await press(phone, '30 分钟内报平安');
-  await picture(phone, 'check-in-narrow');
 }
 
 /** It comes last, because its drill would be in the other pictures. */
