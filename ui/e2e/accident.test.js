@@ -167,7 +167,7 @@ inSmallCounty((seats) => {
     await onDuty(desk);
     await pane.getByText(/原来在路上的 3 人/).waitFor();
     await pane.getByText('里面有没有人：有').first().waitFor();
-    await pane.getByText(/现在叫得到 \d+ 人/).waitFor();
+    await pane.getByText(/公里内的 \d+ 人/).waitFor();
     assert.equal(await button(pane, '重办').count(), 0);
     await shot(desk, 'fire-ended');
     await desk.keyboard.press('Escape');

@@ -239,7 +239,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'patrol.support.sent': 'Support was called for',
   'patrol.support.going': 'I am going',
   'patrol.support.seen': 'Understood',
-  'patrol.undo': 'Undo ({n} s)',
+  'patrol.undo': 'Take it back ({n} s)',
   'patrol.clue': 'Report a clue',
   'patrol.clue.seen': 'Seen',
   'patrol.clue.unseen': 'Not here',
