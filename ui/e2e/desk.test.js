@@ -157,7 +157,7 @@ test('a missing person is described, reported twice, said to be found by mistake
   await kiosk.getByRole('button', { name: /查进度/ }).click();
   await kiosk.keyboard.type(String(Number.parseInt(again.incident.slice(0, 8), 16) % 1e8).padStart(8, '0') + again.pin);
   const saysFound = async (page) => {
-    await (page === kiosk ? onReceipt : more)(page, '找到了');
+    await (page === kiosk ? onReceipt : touch)(page, '找到了');
     await shot(page, page === kiosk ? 'found-kiosk' : 'found-phone');
     await touch(page, '是，找到了');
   };

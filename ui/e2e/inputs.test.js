@@ -121,7 +121,7 @@ inSmallCounty((seats) => {
     await detail.getByText(/^新情况.*有人被困/).waitFor();
 
     for (const kind of ['on_scene', 'released']) await wang.post(`/v1/incidents/${first.incident}/events`, { kind });
-    await queue.getByRole('button', { name: real }).getByText('人已离开，报警未解除').waitFor();
+    await queue.getByRole('button', { name: real }).getByText('人已离开，报警还没结束').waitFor();
 
     assert.ok((await signal(`${url}/low-battery`)).ok);
     await select(desk, /设备故障/);

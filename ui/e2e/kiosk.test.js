@@ -120,7 +120,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
   await alarm(neighbour, /走丢了/).getByRole('heading', { name: '82 岁奶奶，灰布衫，左腿不便' }).waitFor();
   await shot(neighbour, 'alarm-described');
   await more(neighbour, 'English');
-  await alarm(neighbour, /Missing person/).getByText('Do not frighten by shouting, do not go into water alone').waitFor();
+  await alarm(neighbour, /Lost/).getByText('Do not frighten by shouting, do not go into water alone').waitFor();
 
   // The caller's number, given with consent, is for dispatchers only.
   await answer(kiosk, '留个电话', { words: '138 0000 0001' });
@@ -143,7 +143,7 @@ test('the reporter of a search sees who is coming, adds the description, and can
 
   // When the alarm ends, the description of the missing person disappears from the screen.
   await stoodDown(missing.id);
-  await alarm(neighbour, /Missing person/).waitFor({ state: 'detached' });
+  await alarm(neighbour, /Lost/).waitFor({ state: 'detached' });
   assert.equal(await neighbour.getByText('82 岁奶奶').count(), 0);
   await Promise.all([kiosk.context().close(), neighbour.context().close()]);
 });
