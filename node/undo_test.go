@@ -177,14 +177,16 @@ func TestAnEntryIsTakenBackByItsAuthor(t *testing.T) {
 func TestAnOutcomeIsTakenBackWithItsOwnStepsAlone(t *testing.T) {
 	inSmallCounty(t, postAndBox, func(m *mesh) {
 		quarrel := m.atKiosk(map[string]any{"category": "dispute", "answers": map[string]string{"blows": "no", "first": "village"}})
+		mediator := m.hire(xinzhuang, "辛调解", alerts.Grant{Role: alerts.Mediator})
 		m.known(post, quarrel.id)
+		m.decide(quarrel.id, map[string]any{"kind": "assigned", "person": mediator})
 		for _, action := range []map[string]any{
 			{"kind": "accepted"}, {"kind": "stepped", "step": "hear", "words": "两家都问过了"},
 			{"kind": "stepped", "step": "mediate", "result": "failed", "id": "end.0"}, {"kind": "feedback", "words": "调解不成", "done": "court", "id": "end"},
 		} {
-			m.decides(post, "med-song", quarrel.id, action)
+			m.decides(post, mediator, quarrel.id, action)
 		}
-		m.takesBack(post, "med-song", quarrel.id, alerts.KindFeedback)
+		m.takesBack(post, mediator, quarrel.id, alerts.KindFeedback)
 		quarrel.shows(map[string]string{"status": "handling", "claimed": absent, "timeline": "调解不成…"})
 		if steps := quarrel.at(post).Steps; len(steps) != 1 || steps[0].Words != "两家都问过了" {
 			m.t.Errorf("the steps are %+v", steps)

@@ -6,7 +6,6 @@ import { device, open } from './chromium.js';
 import { deliveries, detail, edit, particulars, proposal, tab } from './column.js';
 import { County } from './county.js';
 import { button, callAgain, press, sayWhere } from './desk.js';
-import { more } from './phone.js';
 import { more as onReceipt } from './receipt.js';
 import { shot } from './shots.js';
 
@@ -270,8 +269,12 @@ test('a refused action is explained, and its form reopens with the input', { tim
   await row(li, /开证明、办医保补贴/).click();
   await press(li, '结束');
   await li.getByRole('dialog').getByRole('textbox').fill('当事人说不用了，改天再来');
-  // Another dispatcher ends the incident at the same moment.
   await li.context().setOffline(true);
+  await li.getByRole('dialog').getByRole('button', { name: /不用办了/ }).click();
+  // What has not left the desk is taken back there, and its form has the words again.
+  await detail(li).getByRole('button', { name: '按错了' }).click();
+  await press(li, '结束');
+  // Another dispatcher ends the incident at the same moment.
   await li.getByRole('dialog').getByRole('button', { name: /不用办了/ }).click();
   await add(id, 'disp-zhao', { kind: 'cancelled', reason: '重复' });
   await li.context().setOffline(false);

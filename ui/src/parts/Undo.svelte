@@ -7,6 +7,7 @@
   import { codeWords, ringWords } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
   import { say, sayName } from '../words/words.svelte';
+  import UndoButton from './UndoButton.svelte';
 
   // What was just done, and the button that takes it back.
   const { desk, incident: i, slip: chosen, inRing }: {
@@ -53,7 +54,7 @@
 {:else if slip && !(sent && isAhead(desk, sent))}
   <p class="undo">
     <span>{done(slip)}{#if slip.ring}<small>{rings(slip)}</small>{/if}</span>
-    <button type="button" onclick={() => void desk.do(i.id, { kind: 'taken_back', event: slip.event })}>{say('ending.undo')}</button>
+    <UndoButton undo={() => void desk.do(i.id, { kind: 'taken_back', event: slip.event })} />
   </p>
 {/if}
 
@@ -67,8 +68,5 @@
   }
   small {
     display: block;
-  }
-  button {
-    flex: none;
   }
 </style>

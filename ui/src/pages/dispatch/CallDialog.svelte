@@ -77,7 +77,7 @@
       {/each}
       {#if silent.length && !form.skill}<Choice label={say('call.silent', { n: silent.length })} choose={callAgain}>{names}</Choice>{/if}
     </div>
-    {#if query}<p class="quiet"><small>{forecast.basisWords}</small></p>{/if}
+    {#if query}<p class="quiet"><small>{widest ? say('call.counted') : ''} {forecast.basisWords}</small></p>{/if}
   </form>
 </Dialog>
 

@@ -53,6 +53,9 @@
     missingSteps(i, category).map((row) => nextPossibleStep(i, category, row)).find((row) => may(i, 'stepped') && isAllowedFor(row, desk.session.person?.roles)),
   );
 
+  /** A second round sounds no alarm by itself. */
+  const isSilentAgain = $derived(i.status === 'reopened' && !i.alarm.open && i.waves.length > 0 && actions.near.some((b) => b.does === 'wave'));
+
   const questions = $derived(questionsOf(i, clock.now));
   const asked = $derived(questions.map((q) => q.id).join());
   /** How often the dispatcher has gone on to the next question. It starts anew when the questions change. */
@@ -84,6 +87,7 @@
   const besides = (all: ActionButton[]): ActionButton[] => all.filter((b) => !offered.includes(b.does));
 </script>
 
+{#if isSilentAgain}<p class="notice" role="note">{say('desk.reopened.silent')}</p>{/if}
 {#if question?.call}
   {@const { call } = question}
   {#key call.event}<SupportCard {desk} incident={i} {call} {ready} {send} choose={() => act('assign', call.event)} />{/key}

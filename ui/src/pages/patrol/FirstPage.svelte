@@ -5,6 +5,7 @@
   import { delivers, isOfDepartment } from '../../lib/county/delivery';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import type { Due } from '../../lib/desk/due.svelte';
+  import { isUndoable } from '../../lib/desk/undo';
   import { isClosed } from '../../lib/incident/closed';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
   import { clock } from '../../lib/time/clock.svelte';
@@ -20,7 +21,6 @@
   import ReportBar from './ReportBar.svelte';
   import RestLine from './RestLine.svelte';
   import Reviews from './Reviews.svelte';
-  import { isUndoable } from './undo';
 
   // The header, the bar and the buttons stay; only the list scrolls.
   const { desk, incidents, due, mapped, bar, warnings, read, select, open }: {

@@ -1,13 +1,13 @@
 <script lang="ts">
   import { villageReads } from '../../lib/county/categories';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isTakingBack, stands } from '../../lib/desk/undo';
   import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { isClosed } from '../../lib/incident/closed';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
   import { say } from '../../words/words.svelte';
   import Closing from './Closing.svelte';
   import Slip from './Slip.svelte';
-  import { isTakingBack, stands } from './undo';
 
   // Who has the small matter that was just reported from this phone, and the way to take it back.
   const { desk, sent, dropped }: { desk: Desk; sent: Item; /** it was taken back before it left */ dropped: () => void } = $props();

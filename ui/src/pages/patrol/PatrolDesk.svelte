@@ -17,6 +17,7 @@
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Due } from '../../lib/desk/due.svelte';
+  import { isUndoable } from '../../lib/desk/undo';
   import { toneKey } from '../../lib/duty/alarms.svelte';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
@@ -39,7 +40,6 @@
   import PhoneBars from './PhoneBars.svelte';
   import ReportChoice from './ReportChoice.svelte';
   import ReportForm from './ReportForm.svelte';
-  import { isUndoable } from './undo';
   import StoreTasks from './StoreTasks.svelte';
   import SupportScreen from './SupportScreen.svelte';
   import Undoable from './Undoable.svelte';

@@ -12,7 +12,7 @@
   import AskMediator, { mayAskMediator } from './AskMediator.svelte';
   import { agreed, closesUponAnswer, hasUnsentOutcome, isFinished, redoes, reportedOutcome, sendOutcome, settles, withUnsent } from './closing.svelte';
   import Closing from './Closing.svelte';
-  import { isTakingBack } from './undo';
+  import { isTakingBack } from '../../lib/desk/undo';
   import type { Sheet, Task } from './task.svelte';
 
   /** How this person reports his work next: with an outcome that closes it, a step, or a word to the desk. */

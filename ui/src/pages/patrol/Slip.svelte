@@ -1,12 +1,13 @@
 <script lang="ts">
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isTakingBack, mayTakeBack, takeBack, unsentSlip } from '../../lib/desk/undo';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
   import Undo from '../../parts/Undo.svelte';
+  import UndoButton from '../../parts/UndoButton.svelte';
   import { codeWords } from '../../words/phrases';
   import { roleName } from '../../words/roles.svelte';
   import { say } from '../../words/words.svelte';
-  import { isTakingBack, mayTakeBack, takeBack, unsentSlip } from './undo';
 
   // What this person did last, with 按错了, whether it is still on this phone or a station has it.
   const { desk, incident, report, dropped }: {
@@ -41,14 +42,13 @@
   {:else if unsent}
     <p>
       <span role="status">{say('work.slip.unsent', { what: what(unsent) })}</span>
-      {#if mayTakeBack(desk, unsent)}<button type="button" onclick={() => undo(unsent)}>{say('ending.undo')}</button>{/if}
+      {#if mayTakeBack(desk, unsent)}<UndoButton undo={() => undo(unsent)} />{/if}
     </p>
   {:else if i}<Undo {desk} incident={i} />{/if}
 </div>
 
 <style>
-  div,
-  button {
+  div {
     flex: none;
   }
   p {

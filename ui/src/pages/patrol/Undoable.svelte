@@ -3,8 +3,8 @@
   import type { Shown } from '../../lib/api/api';
   import { device, readJSON, writeJSON } from '../../lib/browser/storage';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isSlip } from '../../lib/desk/undo';
   import { sentTo } from '../../lib/duty/ownactions';
-  import { isSlip } from './undo';
 
   // A new page gets no frames of closed incidents. This remembers in which ones the person may still take something back, and
   // requests them. It shows nothing.

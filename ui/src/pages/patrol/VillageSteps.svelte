@@ -8,7 +8,7 @@
   import { say } from '../../words/words.svelte';
   import { isFinished } from './closing.svelte';
   import Settling from './Settling.svelte';
-  import { sendTogether } from './undo';
+  import { sendTogether } from '../../lib/desk/undo';
   import SupportButton from './SupportButton.svelte';
   import type { Task } from './task.svelte';
 

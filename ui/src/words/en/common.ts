@@ -226,7 +226,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'patrol.position.insecure': 'This page is not a secure connection, so the browser gives no position. Open its https address, or set the position by hand on the first page.',
   'patrol.position.denied': 'Location is not allowed, so nobody knows when you arrive. Allow it in the site settings of the browser, then try again.',
   'patrol.position.unavailable': "The phone finds no position. Turn on the phone's location, or go outside.",
-  'patrol.alarm.continues': 'search continues',
+  'patrol.alarm.continues': 'not found yet: the search continues',
   'patrol.alarm.again': 'sounds again',
   'patrol.alarm.look': 'See the map',
   'patrol.decline.why': 'Choose why',

@@ -50,5 +50,6 @@ export const enEnding: Record<keyof typeof zhEnding, string> = {
   'same.confirms': 'This one is unconfirmed. Adding the call confirms it, and alerts the neighbours.',
   'same.sounds': 'This call has alerted nobody yet. Once it is separated, it raises its own alarm.',
   'same.reporter': 'The reporter says found ({who})',
+  'desk.reopened.silent': 'Reopening rings nobody. If people must go, call them',
   'same.uncalled': 'Nobody has been called to this one',
 };

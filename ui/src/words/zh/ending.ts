@@ -49,5 +49,6 @@ export const zhEnding = {
   'same.confirms': '这件还没核实。记上去就算属实，会通知附近的村民。',
   'same.sounds': '这通来电还没有叫过人。撤销合并后，它会单独发出报警。',
   'same.reporter': '报警人说找到了（{who}）',
+  'desk.reopened.silent': '重办不会响铃。还要人去，请按“叫人”',
   'same.uncalled': '这件还没有叫过人',
 } as const;

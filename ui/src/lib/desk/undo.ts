@@ -1,11 +1,11 @@
-import type { Action, Shown } from '../../lib/api/api';
-import { newID } from '../../lib/browser/ids';
-import type { Desk } from '../../lib/desk/desk.svelte';
-import { isUnsent, sentTo } from '../../lib/duty/ownactions';
-import { slipsOf } from '../../lib/incident/undo';
-import { eventOf, incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+import type { Action, Shown } from '../api/api';
+import { newID } from '../browser/ids';
+import type { Desk } from './desk.svelte';
+import { isUnsent, sentTo } from '../duty/ownactions';
+import { slipsOf } from '../incident/undo';
+import { eventOf, incidentOf, type Item } from '../outbox/outbox.svelte';
 
-// An entry, a referral and an outcome are sent at once, and can be taken back. The station offers that for what it has;
+// Everyday steps are sent at once, and can be taken back. The station offers that for what it has;
 // this file is about what is still in the outbox.
 
 /** The data format from which on stations take these back. */
