@@ -271,8 +271,8 @@ test('a refused action is explained, and its form reopens with the input', { tim
   await li.getByRole('dialog').getByRole('textbox').fill('当事人说不用了，改天再来');
   await li.context().setOffline(true);
   await li.getByRole('dialog').getByRole('button', { name: /不用办了/ }).click();
-  // What has not left the desk is taken back there, and its form has the words again.
-  await detail(li).getByRole('button', { name: '按错了' }).click();
+  // What has not left the desk is taken back there, and its form has the words again. A double tap spares the entry.
+  await detail(li).getByRole('paragraph').filter({ hasText: /^结束/ }).getByRole('button', { name: '按错了' }).dblclick();
   await press(li, '结束');
   // Another dispatcher ends the incident at the same moment.
   await li.getByRole('dialog').getByRole('button', { name: /不用办了/ }).click();

@@ -1,7 +1,7 @@
 import type { Action, Shown } from '../api/api';
 import { newID } from '../browser/ids';
 import type { Desk } from './desk.svelte';
-import { isUnsent, sentTo } from '../duty/ownactions';
+import { isUnsent, sentTo, type Sent } from '../duty/ownactions';
 import { slipsOf } from '../incident/undo';
 import { eventOf, incidentOf, type Item } from '../outbox/outbox.svelte';
 
@@ -31,16 +31,17 @@ export async function sendTogether(desk: Desk, incident: string, actions: Action
   return last;
 }
 
-export function isSlip({ body }: Item): boolean {
-  if (!('kind' in body)) return false;
+const slipKinds = ['feedback', 'replied', 'referred', 'returned', 'assigned', 'resolved', 'cancelled', 'stood_down'] as const;
+
+export function isSlip({ body }: Sent<(typeof slipKinds)[number]>): boolean {
   if (body.kind === 'feedback') return Boolean(body.done);
   if (body.kind === 'replied') return body.step === 'answered';
-  return body.kind === 'referred' || (body.kind === 'returned' && body.reason === 'unfixed');
+  return body.kind !== 'returned' || body.reason === 'unfixed';
 }
 
 /** The latest of these that no station has answered. incident is an id, or incidentOf an alert. */
 export function unsentSlip(desk: Desk, incident: string): Item | undefined {
-  const actions = sentTo(desk, incident, ['feedback', 'replied', 'referred', 'returned']).filter(isSlip);
+  const actions = sentTo(desk, incident, slipKinds).filter(isSlip);
   return [...desk.outbox.items.filter((item) => incidentOf(item.id) === incident), ...actions].filter(isUnsent).pop();
 }
 

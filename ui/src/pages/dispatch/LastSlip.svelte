@@ -2,12 +2,13 @@
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { pointOf } from '../../lib/geo/geo';
-  import type { Slip } from '../../lib/incident/undo';
-  import Undo from '../../parts/Undo.svelte';
+  import { unsentSlip } from '../../lib/desk/undo';
+  import type { Slip as Offered } from '../../lib/incident/undo';
+  import Slip from '../../parts/Slip.svelte';
   import { Forecaster } from './forecaster.svelte';
 
   // What was done last and can be taken back. Where that sounds an alarm again: how many people its ring reaches now.
-  const { desk, incident: i, slip }: { desk: Desk; incident: Shown; slip: Slip | undefined } = $props();
+  const { desk, incident: i, slip }: { desk: Desk; incident: Shown; slip: Offered | undefined } = $props();
 
   const point = $derived(pointOf(i.place));
   const wide = $derived(i.waves?.some((w) => w.wide) ?? false);
@@ -15,8 +16,8 @@
   const reaches = $derived(forecast.said?.rings.find((r) => r.ring === slip?.ring)?.reachable);
 </script>
 
-{#if slip ?? i.undoing}
-  <div><Undo {desk} incident={i} inRing={reaches} /></div>
+{#if slip ?? i.undoing ?? unsentSlip(desk, i.id)}
+  <div><Slip {desk} incident={i} inRing={reaches} /></div>
 {/if}
 
 <style>

@@ -1,11 +1,8 @@
 <script lang="ts">
   import type { Action, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { isTakingBack, mayTakeBack, takeBack } from '../../lib/desk/undo';
-  import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import type { Item } from '../../lib/outbox/outbox.svelte';
   import SentMark from '../../parts/SentMark.svelte';
-  import UndoButton from '../../parts/UndoButton.svelte';
   import { say, type Key } from '../../words/words.svelte';
   import { zh } from '../../words/zh';
 
@@ -16,10 +13,6 @@
   const going = $derived(
     desk.outbox.items.filter((x) => x.path === `/v1/incidents/${i.id}/events` && x.state !== 'refused' && !x.kept?.recorded && !isUndo(x)),
   );
-
-  const slipKinds: Action['kind'][] = ['assigned', 'referred', 'feedback', 'resolved', 'cancelled', 'stood_down'];
-  /** The last slip that waits for the link. */
-  const waits = $derived(desk.feed.state === 'up' ? undefined : sentTo(desk, i.id, slipKinds).filter(isUnsent).pop());
 
   function word(action: Action): string {
     const { kind } = action;
@@ -32,9 +25,5 @@
 </script>
 
 {#each going as x (x.id)}
-  <p>
-    <strong>{'kind' in x.body ? word(x.body) : ''}</strong> <SentMark item={x} />
-    {#if x === waits && isTakingBack(desk, i.id)}{say('undo.unsent')}
-    {:else if x === waits && mayTakeBack(desk, x)}<UndoButton undo={() => takeBack(desk, i.id, x)} />{/if}
-  </p>
+  <p><strong>{'kind' in x.body ? word(x.body) : ''}</strong> <SentMark item={x} /></p>
 {/each}

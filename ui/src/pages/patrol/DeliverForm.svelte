@@ -8,7 +8,7 @@
   import SentMark from '../../parts/SentMark.svelte';
   import { say } from '../../words/words.svelte';
   import { delivery, destinations, progressOf } from '../../lib/county/delivery';
-  import Slip from './Slip.svelte';
+  import Slip from '../../parts/Slip.svelte';
 
   // A document that a court or another office has delivered: the village where the person lives gets it as work.
   const { desk, close }: { desk: Desk; close: () => void } = $props();

@@ -11,6 +11,7 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import GradeMark from '../../parts/GradeMark.svelte';
   import Messages from '../../parts/Messages.svelte';
+  import Slip from '../../parts/Slip.svelte';
   import StepBar from '../../parts/StepBar.svelte';
   import MapTask from '../../team/MapTask.svelte';
   import { categoryWords } from '../../words/phrases';
@@ -22,7 +23,6 @@
   import OwnSteps from './OwnSteps.svelte';
   import Settling from './Settling.svelte';
   import Sheets from './Sheets.svelte';
-  import Slip from './Slip.svelte';
   import SupportButton from './SupportButton.svelte';
   import { Task } from './task.svelte';
   import VillageSteps from './VillageSteps.svelte';

@@ -5,9 +5,9 @@
   import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { isClosed } from '../../lib/incident/closed';
   import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+  import Slip from '../../parts/Slip.svelte';
   import { say } from '../../words/words.svelte';
   import Closing from './Closing.svelte';
-  import Slip from './Slip.svelte';
 
   // Who has the small matter that was just reported from this phone, and the way to take it back.
   const { desk, sent, dropped }: { desk: Desk; sent: Item; /** it was taken back before it left */ dropped: () => void } = $props();

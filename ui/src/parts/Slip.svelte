@@ -1,22 +1,24 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api/api';
-  import type { Desk } from '../../lib/desk/desk.svelte';
-  import { isTakingBack, mayTakeBack, takeBack, unsentSlip } from '../../lib/desk/undo';
-  import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
-  import Undo from '../../parts/Undo.svelte';
-  import UndoButton from '../../parts/UndoButton.svelte';
-  import { codeWords } from '../../words/phrases';
-  import { roleName } from '../../words/roles.svelte';
-  import { say } from '../../words/words.svelte';
+  import type { Shown } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { isTakingBack, mayTakeBack, takeBack, unsentSlip } from '../lib/desk/undo';
+  import { incidentOf, type Item } from '../lib/outbox/outbox.svelte';
+  import Undo from './Undo.svelte';
+  import UndoButton from './UndoButton.svelte';
+  import { codeWords } from '../words/phrases';
+  import { roleName } from '../words/roles.svelte';
+  import { say } from '../words/words.svelte';
 
-  // What this person did last, with 按错了, whether it is still on this phone or a station has it.
-  const { desk, incident, report, dropped }: {
+  // What this person did last, with 按错了, whether it is still on this device or a station has it.
+  const { desk, incident, report, dropped, inRing }: {
     desk: Desk;
     incident?: Shown;
     /** Instead of an incident: what was just reported from this phone. */
     report?: Item;
     /** The report was dropped before it left. */
     dropped?: () => void;
+    /** As of Undo. */
+    inRing?: number | undefined;
   } = $props();
 
   const id = $derived(incident?.id ?? report?.incident ?? incidentOf(report?.id ?? ''));
@@ -26,7 +28,10 @@
   function what({ body }: Item): string {
     if (!('kind' in body)) return say('phone.report');
     if (body.kind === 'referred') return say('kind.referred', { department: roleName(body.department) });
-    if (body.kind !== 'feedback') return say(body.kind === 'replied' ? 'refer.answer' : 'work.unfixed');
+    if (body.kind === 'assigned') return say('dispatch.assign');
+    if (body.kind === 'replied') return say('refer.answer');
+    if (body.kind === 'returned') return say('work.unfixed');
+    if (body.kind !== 'feedback') return say('desk.end.button');
     const category = i?.category ?? (report && !('kind' in report.body) ? report.body.category : '');
     return codeWords(desk.county.category(category), body.done ?? '');
   }
@@ -44,7 +49,7 @@
       <span role="status">{say('work.slip.unsent', { what: what(unsent) })}</span>
       {#if mayTakeBack(desk, unsent)}<UndoButton undo={() => undo(unsent)} />{/if}
     </p>
-  {:else if i}<Undo {desk} incident={i} />{/if}
+  {:else if i}<Undo {desk} incident={i} {inRing} />{/if}
 </div>
 
 <style>
