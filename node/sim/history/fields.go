@@ -11,10 +11,10 @@ import (
 // again, since a check that asked the code under test for them could not find it wrong.
 var (
 	CardFields = strings.Fields("id cell category grade status place card drill raised_at provisional alarm waves wanted coming on_scene mine chase " +
-		"responders description found_said end_requests uptake settled_calls may waiting")
+		"responders description found_said end_requests uptake settled_calls may waiting undoing")
 	VillageFields = append(strings.Fields("thread offered level turns told steps lacks evidence claimed wish appointment supervision calls round merged_into clocks assignee_closes"), CardFields...)
 	// OwnFields are added for the reporter of a small matter, and for whoever has it in hand.
-	OwnFields   = strings.Fields("conversations progress")
+	OwnFields   = strings.Fields("conversations progress undo")
 	AlarmFields = strings.Fields("type incident wave support card card.what card.do card.dont category grade place place.lon place.lat place.grid " +
 		"place.words place.radius provisional continues named repeat drill distance bearing description description.answers description.photo description.at")
 )
