@@ -183,7 +183,8 @@ func inEffect(r *Rules, i *Incident, slip *Line) bool {
 		_, latest := i.lineWhere(func(l *Line) bool { return proposesOutcome(l.Event.Body) || i.reopens(l) })
 		return openButForStation && latest != nil && latest.Event.ID == id && !entryWithdrawn(i)
 	case *StoodDown:
-		return open && i.Ended != nil && i.Ended.Event == id
+		endsToo := func(l *Line) bool { return l.Verdict.Accepted() && endsSearch(l.Event.Body) && i.after(l.Event.ID, id) }
+		return open && i.Ended != nil && i.Ended.Event == id && !i.HasLine(endsToo)
 	case *Rated: // it can be lowered, but never raised
 		return b.Satisfaction != Unsatisfied && i.Status != StatusArchived && i.uncounted(id)
 	}

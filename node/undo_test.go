@@ -97,6 +97,25 @@ func TestAnEndingIsUndoneWithItsPeople(t *testing.T) {
 	}
 }
 
+// TestAStandDownIsNoSlipAfterALaterEnding: without it the alarm would still have ended, so its undo could ring nobody.
+func TestAStandDownIsNoSlipAfterALaterEnding(t *testing.T) {
+	inSmallCounty(t, postAndBox, func(m *mesh) {
+		fire := m.atKiosk(map[string]any{"category": "fire"})
+		m.known(post, fire.id)
+		m.decide(fire.id, endings[alerts.KindStoodDown])
+		m.decide(fire.id, endings[alerts.KindResolved])
+		m.takesBack(post, "disp-li", fire.id, alerts.KindResolved)
+		m.takesBack(post, "disp-li", fire.id, alerts.KindStoodDown)
+		fire.shows(map[string]string{"alarm": "map[open:true]"})
+
+		m.decide(fire.id, endings[alerts.KindStoodDown])
+		stoodDown := fire.at(post).Ended.Event
+		m.decide(fire.id, endings[alerts.KindResolved])
+		m.decide(fire.id, map[string]any{"kind": "reopened", "reason": "又着了"})
+		m.cannotTakeBack(post, "disp-li", fire.id, stoodDown)
+	})
+}
+
 func TestAnOfficerUndoesHisOwnEndingUntilItIsChecked(t *testing.T) {
 	inSmallCounty(t, postAndBox, func(m *mesh) {
 		lin, fire := m.screen("vol-lin", xinzhuang, nil), m.atKiosk(map[string]any{"category": "fire"})
