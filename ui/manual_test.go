@@ -37,7 +37,7 @@ var wordBudgets = map[string]int{
 	"map":            1048,
 	"modem":          989,
 	"networks":       1391,
-	"office":         3010,
+	"office":         2788,
 	"people":         5323,
 	"phone":          1700,
 	"promises":       1708,

@@ -11,7 +11,7 @@ import (
 // again, since a check that asked the code under test for them could not find it wrong.
 var (
 	CardFields = strings.Fields("id cell category grade status place card drill raised_at provisional alarm waves wanted coming on_scene mine chase " +
-		"responders description found_said end_requests uptake settled_calls may waiting undoing")
+		"responders description found_said end_requests uptake settled_calls may waiting")
 	VillageFields = append(strings.Fields("thread offered level turns told steps lacks evidence claimed wish appointment supervision calls round merged_into clocks assignee_closes"), CardFields...)
 	// OwnFields are added for the reporter of a small matter, and for whoever has it in hand.
 	OwnFields   = strings.Fields("conversations progress undo")
