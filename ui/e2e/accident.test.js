@@ -95,6 +95,18 @@ inSmallCounty((seats) => {
     await (await tab(desk, '经过')).getByText('半路遇到救护车').waitFor();
     await end(desk, '误报');
     await detail(desk).getByText(/^核查无此事/).first().waitFor(); // people went, so it is checked
+
+    // A second round rings nobody until the desk calls, and says so.
+    await li.post(`/v1/incidents/${id}/events`, { kind: 'reopened', reason: '车里还有一个人' });
+    const silent = detail(desk).getByText(/^重办不会响铃/);
+    await silent.waitFor();
+    await shot(desk, 'reopened');
+    await press(desk, '叫人');
+    await button(desk.getByRole('dialog'), /^3 公里内的人/).click();
+    await button(lin.getByRole('alertdialog'), '我去').waitFor();
+    await silent.waitFor({ state: 'detached' });
+    await end(desk, '误报');
+    await until(async () => !(await shown()).alarm.open);
     for (const page of [desk, kiosk, gao, lin, wang]) await page.context().close();
   });
 

@@ -272,8 +272,10 @@ test('a refused action is explained, and its form reopens with the input', { tim
   await li.context().setOffline(true);
   await li.getByRole('dialog').getByRole('button', { name: /不用办了/ }).click();
   // What has not left the desk is taken back there, and its form has the words again. A double tap spares the entry.
+  await shot(li, 'unsent');
   await detail(li).getByRole('paragraph').filter({ hasText: /^结束/ }).getByRole('button', { name: '按错了' }).dblclick();
   await press(li, '结束');
+  assert.equal(await detail(li).getByText('您登记了这件事').count(), 1);
   // Another dispatcher ends the incident at the same moment.
   await li.getByRole('dialog').getByRole('button', { name: /不用办了/ }).click();
   await add(id, 'disp-zhao', { kind: 'cancelled', reason: '重复' });
