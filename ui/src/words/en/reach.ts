@@ -41,7 +41,7 @@ export const enReach: Record<keyof typeof zhReach, string> = {
   'call.button': 'Call people',
   'call.title': 'Call people: {what}',
   'call.whom': 'Whom? One touch calls them',
-  'call.counted': 'The figures include those already called, who are not rung again.',
+  'call.counted': 'The figure of a ring includes those already called. A wider ring does not ring them again.',
   'call.ring': 'Everybody: {ring}',
   'call.silent': 'The {n} who have not answered',
   'call.skill': 'Only those who know',

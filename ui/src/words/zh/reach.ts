@@ -40,7 +40,7 @@ export const zhReach = {
   'call.button': '叫人',
   'call.title': '叫人：{what}',
   'call.whom': '叫谁？点一下就叫',
-  'call.counted': '人数里有已经叫过的人，他们不会再响。',
+  'call.counted': '各范围的人数含已经叫过的人，扩大范围时他们不会再响。',
   'call.ring': '{ring}的人',
   'call.silent': '没应答的 {n} 人',
   'call.skill': '只叫会这一项的人',
