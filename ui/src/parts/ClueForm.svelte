@@ -11,7 +11,7 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import { Draft } from '../lib/outbox/draft.svelte';
   import { compass } from '../lib/geo/geo';
-  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox/outbox.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox/item';
   import { formatVoice } from '../lib/sound/voice';
   import PhotoInput from './PhotoInput.svelte';
   import VoiceInput from './VoiceInput.svelte';

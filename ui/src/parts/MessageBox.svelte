@@ -10,7 +10,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { Draft } from '../lib/outbox/draft.svelte';
-  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox/outbox.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../lib/outbox/item';
   import { formatVoice } from '../lib/sound/voice';
   import type { Audience } from '../lib/talk/audiences';
   import { say } from '../words/words.svelte';

@@ -2,7 +2,7 @@
   import type { Category } from '../lib/api/api';
   import { clock, timeOf } from '../lib/time/clock.svelte';
   import type { Desk } from '../lib/desk/desk.svelte';
-  import type { Item } from '../lib/outbox/outbox.svelte';
+  import type { Item } from '../lib/outbox/item';
   import { droppedWords } from '../lib/outbox/dropped';
   import { categoryWords, whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { clock } from '../lib/time/clock.svelte';
-  import { isKept, lateAfter, type Item } from '../lib/outbox/outbox.svelte';
+  import type { Item } from '../lib/outbox/item';
+  import { isKept, lateAfter } from '../lib/outbox/outbox.svelte';
   import { whyWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 

@@ -2,12 +2,12 @@
   import type { Shown } from '../lib/api/api';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { isTakingBack, mayTakeBack, takeBack, unsentSlip } from '../lib/desk/undo';
-  import { incidentOf, type Item } from '../lib/outbox/outbox.svelte';
-  import Undo from './Undo.svelte';
-  import UndoButton from './UndoButton.svelte';
+  import { incidentOf, type Item } from '../lib/outbox/item';
   import { codeWords } from '../words/phrases';
   import { roleName } from '../words/roles.svelte';
   import { say } from '../words/words.svelte';
+  import Undo from './Undo.svelte';
+  import UndoButton from './UndoButton.svelte';
 
   // What this person did last, with 按错了, whether it is still on this device or a station has it.
   const { desk, incident, report, dropped, inRing }: {

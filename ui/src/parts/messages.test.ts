@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Action, Shown } from '../lib/api/api';
 import { Pages } from '../lib/api/pages.svelte';
 import type { Desk } from '../lib/desk/desk.svelte';
-import { photoPlaceholder } from '../lib/outbox/outbox.svelte';
+import { photoPlaceholder } from '../lib/outbox/item';
 import { markSeen, threadOf, unseen } from '../lib/talk/thread.svelte';
 import Messages from './Messages.svelte';
 

@@ -3,7 +3,7 @@ import { newID } from '../browser/ids';
 import type { Desk } from './desk.svelte';
 import { isUnsent, sentTo, type Sent } from '../duty/ownactions';
 import { slipsOf } from '../incident/undo';
-import { eventOf, incidentOf, type Item } from '../outbox/outbox.svelte';
+import { eventOf, incidentOf, type Item } from '../outbox/item';
 
 // Everyday steps are sent at once, and can be taken back. The station offers that for what it has;
 // this file is about what is still in the outbox.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Shown, ShownCheckIn } from '../api/api';
 import { remember, timersOf, type Known } from './checkin';
-import type { Item } from '../outbox/outbox.svelte';
+import type { Item } from '../outbox/item';
 
 const until = '2026-03-01T15:30:00.000Z';
 const ended: ShownCheckIn = { person: 'lin', incident: 'a', number: 2 };

@@ -1,7 +1,7 @@
 import type { AlarmFrame, Shown, ShownCheckIn, Support } from '../api/api';
 import { isClosed } from '../incident/closed';
 import { lastOf } from '../browser/last';
-import type { Item } from '../outbox/outbox.svelte';
+import type { Item } from '../outbox/item';
 
 // What a phone may say of its person's check-in timers. Stations run them. The phone only compares what they show with what it has
 // sent, and with what they showed before: a timer must not disappear unnoticed.

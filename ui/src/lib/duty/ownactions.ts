@@ -1,6 +1,7 @@
 import type { Action, Shown, Step } from '../api/api';
 import type { Feed } from '../api/feed.svelte';
-import type { Item, Outbox } from '../outbox/outbox.svelte';
+import type { Item } from '../outbox/item';
+import type { Outbox } from '../outbox/outbox.svelte';
 import type { Session } from '../session/session.svelte';
 import { participationOf } from '../incident/participation';
 import { clock } from '../time/clock.svelte';

@@ -1,7 +1,7 @@
 import { flushSync } from 'svelte';
 import { beforeEach, expect, it } from 'vitest';
 import { Draft, forgetDrafts, restoreDraft } from './draft.svelte';
-import type { Item } from './outbox.svelte';
+import type { Item } from './item';
 
 /** Runs f while a form is mounted, and unmounts it afterwards. */
 function open<T>(f: (d: Draft<{ words: string }>) => T, name = 'note.1'): T {

@@ -1,4 +1,4 @@
-import type { Item } from './outbox.svelte';
+import type { Item } from './item';
 import { say } from '../../words/words.svelte';
 
 /** Says which details an alert was taken without, its photo and voice message among them; empty if it is complete. */

@@ -3,7 +3,8 @@ import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { RaiseBody, Submitted } from '../api/api';
 import { Problem, Unreachable } from '../api/client';
 import { draftOf } from './draft.svelte';
-import { enclosing, eventOf, incidentOf, Outbox, photoPlaceholder, unkeptAfter } from './outbox.svelte';
+import { enclosing, eventOf, incidentOf, photoPlaceholder } from './item';
+import { Outbox, unkeptAfter } from './outbox.svelte';
 import { readJSON, tab, writeJSON } from '../browser/storage';
 
 const taken = (over: Partial<Submitted> = {}): Submitted => ({

@@ -1,5 +1,5 @@
 import type { Action, Conversation, Shown } from '../api/api';
-import type { Item } from '../outbox/outbox.svelte';
+import type { Item } from '../outbox/item';
 import { device, readJSON, writeJSON } from '../browser/storage';
 import { daysBetween, onDay, plusDays } from '../time/times';
 

@@ -1,5 +1,5 @@
 import type { Shown } from '../api/api';
-import type { Item } from '../outbox/outbox.svelte';
+import type { Item } from '../outbox/item';
 
 // Somebody's word that the person was found, or that an incident can be cancelled; as in alerts/end_request.go.
 

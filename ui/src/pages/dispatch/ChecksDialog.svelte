@@ -3,7 +3,7 @@
   import type { Shown } from '../../lib/api/api';
   import { factsOf } from '../../lib/api/earlier';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import Dialog from '../../parts/Dialog.svelte';
   import SentMark from '../../parts/SentMark.svelte';
   import Written from '../../parts/Written.svelte';

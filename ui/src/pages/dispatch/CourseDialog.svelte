@@ -4,7 +4,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { fromInput, inputTime } from '../../lib/time/times';
-  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder } from '../../lib/outbox/item';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import { codedWords } from '../../words/phrases';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isCurrent } from '../../lib/desk/warnings.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import ChannelBar from '../../parts/ChannelBar.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
   import MuteBar from '../../parts/MuteBar.svelte';

@@ -10,7 +10,7 @@
   import { isClosed } from '../../lib/incident/closed';
   import type { ReadReason } from '../../lib/incident/reads';
   import { appendToDraft, draftOf } from '../../lib/outbox/draft.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import { longestMute } from '../../lib/sound/sound.svelte';
   import { clock } from '../../lib/time/clock.svelte';
   import { paced } from '../../lib/time/paced';

@@ -4,7 +4,7 @@
   import { asksLastSeen, withoutLastSeen } from '../../lib/county/lastseen';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder } from '../../lib/outbox/item';
   import { inputTime } from '../../lib/time/times';
   import PlaceField from '../../map/PlaceField.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';

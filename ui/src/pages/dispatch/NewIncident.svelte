@@ -5,7 +5,7 @@
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { pointOf } from '../../lib/geo/geo';
   import { willAskLastSeen, withoutLastSeen, withoutTravel } from '../../lib/county/lastseen';
-  import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+  import { incidentOf, type Item } from '../../lib/outbox/item';
   import { streetsAt } from '../../lib/geo/streets';
   import { newAnswers } from '../../parts/questions';
   import Questions from '../../parts/Questions.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Action, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import SentMark from '../../parts/SentMark.svelte';
   import { say, type Key } from '../../words/words.svelte';
   import { zh } from '../../words/zh';

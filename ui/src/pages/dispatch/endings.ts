@@ -1,7 +1,7 @@
 import type { Action, Category, Shown } from '../../lib/api/api';
 import { factsOf } from '../../lib/api/earlier';
 import { lackingEvidence } from '../../lib/incident/outcomes';
-import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
+import { photoPlaceholder } from '../../lib/outbox/item';
 import { findsOf } from '../../lib/talk/endrequests';
 import { chosen, say, type Key } from '../../words/words.svelte';
 import { zh } from '../../words/zh';

@@ -1,4 +1,4 @@
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 import type { IncidentDialog } from './buttons';
 import { isCourse } from './decision';
 

@@ -5,7 +5,7 @@ import { tab } from '../../lib/browser/storage';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { numberOf } from '../../lib/incident/number';
 import { ReadQuestions, type ReadReason } from '../../lib/incident/reads';
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 import { takeOwnCall } from './owncall';
 import { inOrder, isWaitingAlarm } from './queue';
 

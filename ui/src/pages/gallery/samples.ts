@@ -1,7 +1,7 @@
 import type { Line } from '../../lib/api/api';
 import type { County } from '../../lib/county/county.svelte';
 import type { Desk } from '../../lib/desk/desk.svelte';
-import type { Item, ItemState } from '../../lib/outbox/outbox.svelte';
+import type { Item, ItemState } from '../../lib/outbox/item';
 import type { Photos } from '../../lib/outbox/photos.svelte';
 import type { Sound } from '../../lib/sound/sound.svelte';
 

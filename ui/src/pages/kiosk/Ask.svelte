@@ -1,6 +1,6 @@
 <script lang="ts">
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import { say } from '../../words/words.svelte';
 
   // One question, answered by a touch on a choice or in words. It states who will read the answer.

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import { say } from '../../words/words.svelte';
   import Ask from './Ask.svelte';
   import type { Reported } from './reported.svelte';

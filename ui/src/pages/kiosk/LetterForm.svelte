@@ -3,7 +3,7 @@
   import { messageIn } from '../../lib/talk/conversation.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox/item';
   import { say } from '../../words/words.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import PhotoInput from '../../parts/PhotoInput.svelte';

@@ -5,7 +5,7 @@
   import { isUnsent } from '../../lib/duty/ownactions';
   import { pointOf } from '../../lib/geo/geo';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { enclosing } from '../../lib/outbox/outbox.svelte';
+  import { enclosing } from '../../lib/outbox/item';
   import { formatVoice } from '../../lib/sound/voice';
   import { clock } from '../../lib/time/clock.svelte';
   import { lastOf } from '../../lib/browser/last';

@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Service } from '../../lib/county/services';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { enclosing, photoPlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { enclosing, photoPlaceholder } from '../../lib/outbox/item';
   import PhotoInput from '../../parts/PhotoInput.svelte';
   import { say } from '../../words/words.svelte';
   import AskAddress from './AskAddress.svelte';

@@ -3,7 +3,7 @@
   import { placeHint, readersHint } from '../../lib/county/categories';
   import { landmarksAround } from '../../lib/county/lastseen';
   import { wayGiven } from '../../lib/incident/way';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
   import { travelWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';

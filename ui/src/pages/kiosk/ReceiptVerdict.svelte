@@ -3,7 +3,7 @@
   import { lastOf } from '../../lib/browser/last';
   import { slipsOf } from '../../lib/incident/undo';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import { clock } from '../../lib/time/clock.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';
   import Undo from '../../parts/Undo.svelte';

@@ -11,7 +11,7 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { streetsOnPhone } from '../../lib/geo/streets';
   import { Draft, saveDraft } from '../../lib/outbox/draft.svelte';
-  import { incidentOf, photoPlaceholder, voicePlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
+  import { incidentOf, photoPlaceholder, voicePlaceholder, type Item } from '../../lib/outbox/item';
   import { formatVoice } from '../../lib/sound/voice';
   import CategoryIcon from '../../parts/CategoryIcon.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';

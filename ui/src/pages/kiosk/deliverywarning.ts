@@ -1,5 +1,6 @@
 import type { Shown } from '../../lib/api/api';
-import { isKept, lateAfter, type Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
+import { isKept, lateAfter } from '../../lib/outbox/outbox.svelte';
 import { whyWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 import { isSettled } from './press';

@@ -2,7 +2,7 @@ import type { Category, Coded, Progress, Referral, Responder, Shown, Status } fr
 import { isAppointment } from '../../lib/county/categories';
 import { comingVisit, ownConversation } from '../../lib/talk/conversation.svelte';
 import { isClosed } from '../../lib/incident/closed';
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 import { deadlineWords, handlerWords, visitWords } from '../../words/conversation';
 import { sayAge, spanWords, whyWords } from '../../words/phrases';
 import { roleName } from '../../words/roles.svelte';

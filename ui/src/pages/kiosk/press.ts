@@ -1,6 +1,6 @@
 import type { Category, Responder, Shown } from '../../lib/api/api';
 import { isClosed } from '../../lib/incident/closed';
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 
 // The red button alerts the police alone. The answer to its one question may raise a second alert, which wakes the village
 // and names the first in `of`. One receipt follows both.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Category, Responder, Shown } from '../../lib/api/api';
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 import type { Gazetteer } from '../../words/spot';
 import { deliveryWarning } from './deliverywarning';
 import { headlineOf } from './headline';

@@ -1,7 +1,7 @@
 import type { Action, Category, Conversation, Shown } from '../../lib/api/api';
 import { servicesFor, type Service } from '../../lib/county/services';
 import type { Desk } from '../../lib/desk/desk.svelte';
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 import { mayMessage, outgoing, ownConversation, withOutgoing } from '../../lib/talk/conversation.svelte';
 import { onItsWay, ownRequests, waiting } from '../../lib/talk/endrequests';
 import { callsNobody, isOver } from './headline';

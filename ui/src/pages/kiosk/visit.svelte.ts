@@ -6,7 +6,7 @@ import { outgoing, ownConversation } from '../../lib/talk/conversation.svelte';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { forgetDrafts, saveDraft } from '../../lib/outbox/draft.svelte';
 import { newID } from '../../lib/browser/ids';
-import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+import { incidentOf, type Item } from '../../lib/outbox/item';
 import { dangerNote } from '../../lib/talk/redbutton';
 import { answeredBy, type Step } from './steps';
 import type { Front } from './doors';

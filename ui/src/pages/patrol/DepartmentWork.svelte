@@ -3,7 +3,7 @@
   import type { Evidence, Referral } from '../../lib/api/api';
   import { clock } from '../../lib/time/clock.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { photoPlaceholder, type Item } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder, type Item } from '../../lib/outbox/item';
   import { isComplete, lackingEvidence } from '../../lib/incident/outcomes';
   import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { missingSteps } from '../../lib/incident/requiredsteps';

@@ -2,7 +2,7 @@
   import type { Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import SentMark from '../../parts/SentMark.svelte';
   import { chosen, say } from '../../words/words.svelte';
 

@@ -3,7 +3,7 @@
   import type { Coded, Evidence, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { photoPlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder } from '../../lib/outbox/item';
   import { endingsOf, lackingEvidence, type Ending } from '../../lib/incident/outcomes';
   import Dialog from '../../parts/Dialog.svelte';
   import LengthLimit from '../../parts/LengthLimit.svelte';

@@ -4,7 +4,7 @@
   import { isTakingBack, stands } from '../../lib/desk/undo';
   import { isUnsent, sentTo } from '../../lib/duty/ownactions';
   import { isClosed } from '../../lib/incident/closed';
-  import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+  import { incidentOf, type Item } from '../../lib/outbox/item';
   import Slip from '../../parts/Slip.svelte';
   import { say } from '../../words/words.svelte';
   import Closing from './Closing.svelte';

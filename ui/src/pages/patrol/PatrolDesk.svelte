@@ -19,7 +19,7 @@
   import { Due } from '../../lib/desk/due.svelte';
   import { isUndoable } from '../../lib/desk/undo';
   import { toneKey } from '../../lib/duty/alarms.svelte';
-  import type { Item } from '../../lib/outbox/outbox.svelte';
+  import type { Item } from '../../lib/outbox/item';
   import { isCommitted, isOver, participationOf } from '../../lib/incident/participation';
   import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
   import { clock } from '../../lib/time/clock.svelte';

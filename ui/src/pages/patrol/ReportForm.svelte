@@ -4,7 +4,7 @@
   import { Draft } from '../../lib/outbox/draft.svelte';
   import { asksLastSeen } from '../../lib/county/lastseen';
   import { formatVoice } from '../../lib/sound/voice';
-  import { incidentOf, type Item } from '../../lib/outbox/outbox.svelte';
+  import { incidentOf, type Item } from '../../lib/outbox/item';
   import { bypassesVillage, isUnrouted, ledTo, placeHint, readersHint } from '../../lib/county/categories';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';

@@ -2,7 +2,7 @@
   import type { Action, Evidence, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
-  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox/outbox.svelte';
+  import { photoPlaceholder, voicePlaceholder } from '../../lib/outbox/item';
   import { stepsFor, wayTo } from '../../lib/incident/outcomes';
   import { isDone } from '../../lib/incident/requiredsteps';
   import { formatVoice } from '../../lib/sound/voice';

@@ -5,7 +5,7 @@ import { isComplete } from '../../lib/incident/outcomes';
 import { participationOf, redoOf } from '../../lib/incident/participation';
 import type { Desk } from '../../lib/desk/desk.svelte';
 import { sendTogether, stands } from '../../lib/desk/undo';
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 import { isAhead, isUnsent, sentTo } from '../../lib/duty/ownactions';
 
 // How a worker reports an outcome, and what her phone shows until a station has closed the matter upon it.

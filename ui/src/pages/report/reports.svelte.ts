@@ -1,7 +1,7 @@
 import type { Place, RaiseBody } from '../../lib/api/api';
 import { forgetRead } from '../../lib/talk/conversation.svelte';
 import type { Desk } from '../../lib/desk/desk.svelte';
-import type { Item } from '../../lib/outbox/outbox.svelte';
+import type { Item } from '../../lib/outbox/item';
 import { device, readJSON, writeJSON } from '../../lib/browser/storage';
 import { streetsAt, type Street } from '../../lib/geo/streets';
 import { Visit, type Call } from '../kiosk/visit.svelte';
