@@ -291,7 +291,7 @@ func TestAMergedSearchTakesItsDescriptionAlong(t *testing.T) {
 		}
 		m.decide(into, map[string]any{"kind": "resolved", "code": "found_safe", "words": "在河边找到"})
 		m.keptBy(canary, post)
-		m.offFor(24*time.Hour - 2*time.Minute)
+		m.powerCut(24*time.Hour - 2*time.Minute)
 		time.Sleep(2 * time.Minute)
 		m.keptBy(canary)
 	})

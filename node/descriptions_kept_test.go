@@ -45,19 +45,6 @@ func (m *mesh) search(words string) (id, photo string) {
 	return id, photo
 }
 
-// offFor stops every station for a time.
-func (m *mesh) offFor(d time.Duration) {
-	m.t.Helper()
-	for _, s := range m.stations {
-		m.stop(s)
-	}
-	time.Sleep(d)
-	for _, s := range m.stations {
-		m.start(s)
-	}
-	m.eventually(time.Minute, "every station follows a leader", m.settled)
-}
-
 // asksNoMore fails if a station goes on asking others for documents. Each question takes a new connection.
 func (m *mesh) asksNoMore() {
 	m.t.Helper()
@@ -90,7 +77,7 @@ func TestAPostDeletesADescriptionADayAfterTheEnd(t *testing.T) {
 		ended := time.Now()
 		m.keptBy(canary, post)
 		r := m.setUpBackups(post)
-		m.offFor(time.Until(ended.Add(24*time.Hour - 3*time.Minute)))
+		m.powerCut(time.Until(ended.Add(24*time.Hour - 3*time.Minute)))
 		time.Sleep(time.Minute)
 		m.keptBy(canary, post)
 		m.portraitAt(photo, post)
@@ -120,17 +107,17 @@ func TestADescriptionReturnsWithACorrectionBack(t *testing.T) {
 		id, _ := m.search(canary)
 		m.decide(id, map[string]any{"kind": "corrected", "category": "dispute"})
 		m.keptBy(canary, post)
-		m.offFor(23 * time.Hour)
+		m.powerCut(23 * time.Hour)
 		m.decide(id, map[string]any{"kind": "corrected", "category": "missing"})
 		m.keptBy(canary, m.stations...)
 		if d := m.described(zhangyong, id); d == nil || d.Answers["person"] != canary || d.Photo == nil {
 			t.Errorf("the next village is told %v", d)
 		}
 		m.decide(id, map[string]any{"kind": "stood_down"})
-		m.offFor(23 * time.Hour)
+		m.powerCut(23 * time.Hour)
 		time.Sleep(time.Minute)
 		m.keptBy(canary, post)
-		m.offFor(2 * time.Hour)
+		m.powerCut(2 * time.Hour)
 		m.keptBy(canary)
 	})
 }
