@@ -59,7 +59,7 @@ type PatchFrame struct {
 	Type     string          `json:"type" enum:"patch"`
 	Cell     alerts.CellID   `json:"cell"`
 	Patch    []PatchStep     `json:"patch" doc:"a JSON Patch (RFC 6902) for the incident"`
-	Incident PatchedIncident `json:"incident" doc:"waiting, caller, may, numbers, undo and kept_description replace the incident's, also by their absence"`
+	Incident PatchedIncident `json:"incident" doc:"waiting, caller, may, numbers, undo, undoing and kept_description replace the incident's, also by their absence"`
 	Cursor   string          `json:"cursor,omitempty" doc:"as in an incident frame"`
 }
 

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -75,7 +76,8 @@ func patched(base json.RawMessage, steps []api.PatchStep, own json.RawMessage) (
 			return nil, fmt.Errorf("cannot %s %s", step.Op, step.Path)
 		}
 	}
-	for _, key := range []string{"waiting", "caller", "may", "numbers", "undo", "kept_description"} {
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[alerts.ShownNext]()) {
+		key, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 		delete(incident, key)
 	}
 	maps.Copy(incident, viewer)

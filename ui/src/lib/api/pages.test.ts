@@ -73,7 +73,7 @@ it.each([1, 2, 3])('holds what a page of hive.v2 holds, whatever changes (seed %
     else if (what < 18) [bases, sent] = [new Bases(), undefined]; // another connection
     else lines.push(note(n));
     if (roll(4) === 0) continue; // coalesced
-    const [now, own] = [station.paged(), roll(2) ? { may: ['note' as const] } : {}];
+    const [now, own] = [station.paged(), roll(2) ? { may: ['note' as const], undoing: true } : {}];
     const before = JSON.stringify(sent);
     const frame = bases.expand(sent ? { type: 'patch', cell: 'c', patch: diff(sent, now), incident: { id: 'x', ...own } } : { type: 'incident', cell: 'c', incident: { ...now, ...own } });
     expect(frame).toEqual({ type: 'incident', cell: 'c', incident: { ...now, ...own } });

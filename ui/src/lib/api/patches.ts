@@ -3,6 +3,11 @@ import type { ServerFrame, Shown } from './api';
 type Patch = Extract<ServerFrame, { type: 'patch' }>;
 type Step = Patch['patch'][number];
 
+/** The fields that every patch replaces, also by their absence. The type checker demands each of them. */
+const viewersFields: Record<keyof Patch['incident'], true> = {
+  id: true, waiting: true, caller: true, may: true, numbers: true, undo: true, undoing: true, kept_description: true,
+};
+
 /** Bases are the incidents and the list of stations as one connection has sent them, which its patch frames build on. */
 export class Bases {
   readonly #incidents = new Map<string, Shown>();
@@ -18,7 +23,7 @@ export class Bases {
     const { patch, ...rest } = frame;
     const changed = patched(this.#incidents.get(frame.incident.id), patch);
     if (!changed) return undefined;
-    const incident = { ...(without(changed, 'waiting', 'caller', 'may', 'numbers', 'undo', 'kept_description') as Shown), ...frame.incident };
+    const incident = { ...(without(changed, ...Object.keys(viewersFields)) as Shown), ...frame.incident };
     this.#incidents.set(incident.id, incident);
     return { ...rest, type: 'incident', incident };
   }
