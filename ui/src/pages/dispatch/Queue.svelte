@@ -12,7 +12,7 @@
   import QueueFold from './QueueFold.svelte';
   import QueueHead from './QueueHead.svelte';
   import QueueRow from './QueueRow.svelte';
-  import { hold, inOrder, isJustEnded, isUnanswered, listed, spareRows, type Listed, type Rows } from './queue';
+  import { hold, inOrder, isUnanswered, justEnded, listed, spareRows, type Listed, type Rows } from './queue';
   import { isInHand } from './rownotes';
   import { isSettling, whyStuck } from './settling';
 
@@ -61,7 +61,7 @@
     return folds ? { own: ids.filter((id) => !settling.has(id)), folded: ids.filter((id) => settling.has(id)) } : { own: ids, folded: [] };
   });
 
-  const ended = $derived(folds ? all.filter((i) => isJustEnded(i, clock.now) && !order.includes(i.id)).map((i) => i.id) : []);
+  const ended = $derived(folds ? justEnded(all, clock.now).filter((id) => !order.includes(id)) : []);
 
   function inHand(id: string): boolean {
     const i = desk.county.incidents.get(id);

@@ -5,7 +5,7 @@ import { hindranceWords } from './candidates.svelte';
 import { readersOf, reportOf } from './facts';
 import { alarmedAt, headerOrder } from './headerorder';
 import { mergeChoices } from './merged';
-import { hold, inOrder, spareRows, wasLeft } from './queue';
+import { hold, inOrder, justEnded, spareRows, wasLeft } from './queue';
 import { clockOf } from './rownotes';
 import { isSettling, reachOf, whyCameUp, whyStuck } from './settling';
 
@@ -212,4 +212,16 @@ it('tells somebody who has finished from somebody who declined', () => {
   const i = incident('a', { answers: [done, refused] });
   expect(['wang', 'li'].map((person) => hindranceWords({ person, why: 'declined' } as Candidate, i))).toEqual(['已离开', '已说去不了']);
   expect([wasLeft(i), wasLeft(incident('b', { answers: [refused] }))]).toEqual([true, false]);
+});
+
+it('lists the latest ending first, for ten minutes and while it can be taken back', () => {
+  const now = Date.parse('2026-01-01T01:00:00Z');
+  const ended = (id: string, minutesAgo: number, over: Partial<Shown> = {}): Shown =>
+    incident(id, {
+      status: 'resolved',
+      timeline: [{ event: id, kind: 'resolved', at: new Date(now - minutesAgo * 60_000).toISOString(), told_at: '', station: 's', verdict: 'accepted', body: {} }],
+      undo: [{ event: id, kind: 'resolved', until: '' }],
+      ...over,
+    });
+  expect(justEnded([ended('old', 11), ended('earlier', 5), ended('checked', 2, { undo: [] }), ended('latest', 1)], now)).toEqual(['latest', 'earlier']);
 });

@@ -17,9 +17,13 @@ export function listed(i: Shown, list: Listed): boolean {
 /** For so many ms an ended incident stays at the foot of the queue. */
 const endedFor = 10 * 60_000;
 
-/** Whether an incident has just been ended, and this person can take that back. */
-export const isJustEnded = (i: Shown, now: number): boolean =>
-  isClosed(i) && factsOf(i).some((l) => l.kind !== 'rated' && i.undo?.some((u) => u.event === l.event) && now - Date.parse(l.at) < endedFor);
+/** The ids of the incidents that have just been ended, if this person can take that back. The latest comes first. */
+export function justEnded(all: Shown[], now: number): string[] {
+  const slipAt = (i: Shown): number =>
+    Math.max(...factsOf(i).filter((l) => l.kind !== 'rated' && i.undo?.some((u) => u.event === l.event)).map((l) => Date.parse(l.at)));
+  const ended = all.filter(isClosed).map((i) => ({ id: i.id, at: slipAt(i) }));
+  return ended.filter(({ at }) => now - at < endedFor).sort((a, b) => b.at - a.at).map(({ id }) => id);
+}
 
 /** Whether the alarm is open and nobody is coming yet. One that a restore holds has asked nobody. */
 export function isUnanswered(i: Shown): boolean {
