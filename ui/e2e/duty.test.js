@@ -81,6 +81,7 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
   await report(li, '接班时又来一件');
   const unread = sheet.getByRole('region', { name: '刚来的或有变化的 2 件，请先看' });
   for (const words of ['东边那家又来了电话', '接班时又来一件']) await unread.getByText(words).waitFor();
+  await unread.getByRole('listitem').filter({ hasText: '接班时又来一件' }).getByText('已签收').waitFor(); // her desk takes it a moment later, which is a change too
   assert.ok(await take.isDisabled());
   await shot(zhao, 'handover');
   await unread.getByRole('button', { name: '看过了' }).first().click();
