@@ -41,6 +41,9 @@ type Subject struct {
 	LetIn   time.Time   // when this device was let in, see new_device.go; zero: no limit
 	Visit   *Visit      // of a kiosk or a resident's phone, see visit.go; nil: none
 
+	// Unproven is a session whose person has not just signed in at a desk: anybody may be holding the page.
+	Unproven bool
+
 	// ReportsFor is the village's station whose incident the report that is being raised becomes, see home.go; empty: none.
 	ReportsFor StationID
 }

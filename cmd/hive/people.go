@@ -290,8 +290,8 @@ func (c peopleInviteCmd) Run(ctx context.Context, to console) error {
 	if c.Ntfy {
 		return c.invitePush(ctx, to, at, who)
 	}
-	var i api.InvitationResponse
-	if err := at.post(ctx, "/v1/people/"+string(who.ID)+"/invitation", struct{}{}, &i); err != nil {
+	i, err := requestInvitation(ctx, to, at, who.ID)
+	if err != nil {
 		return explainProblem(err)
 	}
 	page, _, _ := strings.Cut(i.Link, "#")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/http"
 
 	"hivemesh/alerts"
 	"hivemesh/node"
@@ -40,6 +41,27 @@ func openSession(ctx context.Context, station *remote, prompt *prompter, form ap
 			return s, alerts.Mistakef("没有输入动态码", "no code was given")
 		}
 	}
+}
+
+// requestInvitation asks for password and code if the station does: of somebody who invites himself.
+func requestInvitation(ctx context.Context, to console, at *remote, who alerts.PersonID) (i api.InvitationResponse, _ error) {
+	path := "/v1/people/" + string(who) + "/invitation"
+	_, err := at.client().Call(ctx, http.MethodPost, path, struct{}{}, &i)
+	if p := (*api.Problem)(nil); !errors.As(err, &p) || p.Code != "proof_needed" {
+		return i, at.explain(err)
+	}
+	var proof api.InvitationRequest
+	prompt := newPrompter(to)
+	if proof.Current, err = prompt.secret(say("邀请自己，要再输入一次密码：", "To invite yourself, give your password again: ")); err != nil {
+		return i, err
+	}
+	if proof.OTP, err = prompt.line(say("动态码：", "Code from the authenticator app: ")); err != nil {
+		return i, err
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), peopleTimeout) // typing may have used up the command's time
+	defer cancel()
+	_, err = at.client().Call(ctx, http.MethodPost, path, proof, &i)
+	return i, err
 }
 
 type liftFactorCmd struct {

@@ -17,8 +17,7 @@ import (
 	"hivemesh/alerts"
 )
 
-// CardLife is how long a card is valid. A phone renews its card long before that, without anybody noticing; one that was
-// switched off for half a year is enrolled again.
+// CardLife is how long stations of format 15 and below accept a card. Later ones accept it at any age, and renew it for their sake.
 const CardLife = 180 * 24 * time.Hour
 
 // cardPrefix begins the bytes that a station signs as a card, so that nothing else that it signs can pass for one.
@@ -129,7 +128,7 @@ func (c Card) Renewed(now time.Time) Card {
 	return c
 }
 
-// ExpiresAt returns when the card stops being valid.
+// ExpiresAt returns when older stations stop accepting the card.
 func (c Card) ExpiresAt() time.Time { return time.UnixMilli(c.Until) }
 
 // NeedsRenewal reports whether half of the card's life is over.

@@ -89,6 +89,14 @@ type PersonChangeResponse struct {
 	Person alerts.PersonID `json:"person"`
 }
 
+// InvitationRequest is the body of POST /v1/people/{person}/invitation. Only who invites himself needs it, and only where the county
+// demands a second factor.
+type InvitationRequest struct {
+	Current   string         `json:"current_password,omitempty" maxLength:"200"`
+	OTP       string         `json:"otp,omitempty" maxLength:"12" doc:"with the password: the code from the authenticator app"`
+	Assertion map[string]any `json:"assertion,omitempty" doc:"instead of both: result of navigator.credentials.get, see POST /v1/session/key"`
+}
+
 // InvitationResponse is the answer of POST /v1/people/{person}/invitation.
 type InvitationResponse struct {
 	Link   string       `json:"link" doc:"for the person's own phone, to show as a QR code; the secret follows the #, so that it is never sent to a server"`

@@ -139,6 +139,8 @@ func (a *accessNotes) detailed(l accessline.Line, in, out any) accessline.Line {
 	switch in := in.(type) {
 	case *personPath:
 		whom = in.Person
+	case *inviteInput:
+		whom = in.Person
 	case *pushAddressInput:
 		whom = in.Person
 	case *changePersonInput:

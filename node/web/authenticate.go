@@ -11,7 +11,6 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"hivemesh/node/api"
-	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -21,16 +20,15 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 		r, _ := humago.Unwrap(ctx)
 		c := &call{arrived: time.Now(), connInfo: connInfoFrom(ctx.Context()), from: clientAddress(r, rt.proxies), cookies: ctx.Header("Cookie")}
 		c.token = rt.site.bearer(ctx.Header("Authorization"), c.cookies)
-		now, identify := rt.now(), rt.sessions.Identify
-		if operation == raiseID || operation == signOutID {
-			identify = rt.sessions.IdentifyForAlarms // no password is needed to call for help, nor to sign out
-		}
-		w, p := identify(c.token, now)
+		now := rt.now()
+		w, p := rt.sessions.Identify(c.token, now)
 		if w != nil && w.Resident && !residentOperations[operation] {
 			w, p = nil, residentRefused()
 		}
-		if p != nil && p.Code == "locked" {
-			rt.noteLocked(c, now)
+		if w != nil {
+			if p = rt.tooOld(c, w, ctx.Operation(), now); p != nil {
+				w = nil
+			}
 		}
 		c.who = w
 		if w != nil && rt.showsActivity(ctx, operation) {
@@ -56,14 +54,6 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 			}
 		}
 		next(huma.WithValue(ctx, callKey{}, c))
-	}
-}
-
-// noteLocked writes into the log of access that the county's rule for idleness has signed somebody of the staff out.
-func (rt *router) noteLocked(c *call, now time.Time) {
-	who, first := rt.sessions.NewlyLocked(c.token, now)
-	if first && rt.notes.log != nil && rt.notes.staff(who) {
-		rt.notes.write(accessline.Line{Kind: accessline.SignOut, What: "idle", Who: who, From: c.from})
 	}
 }
 

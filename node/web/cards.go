@@ -30,7 +30,7 @@ func newCardIssuer(p *parts) *cardIssuer {
 	}
 }
 
-// readCard checks a card's signature and validity.
+// readCard checks a card's signature and its signer. Its age does not count: a phone that was locked for a year is still rung.
 func (ci *cardIssuer) readCard(text string) (access.Card, alerts.StationID, *api.Problem) {
 	refuse := func(detail string) *api.Problem {
 		return api.NewProblem(http.StatusUnauthorized, "bad_card", detail, recoveryRemedy).At("body.card")
@@ -43,16 +43,13 @@ func (ci *cardIssuer) readCard(text string) (access.Card, alerts.StationID, *api
 	if err != nil {
 		return card, by, refuse(err.Error())
 	}
-	if !ci.now().Before(card.ExpiresAt()) {
-		return card, by, refuse("the card has expired")
-	}
 	if !ci.sources.CardCounts(card, by) {
 		return card, by, refuse("the station that issued the card has been replaced, and had not reported this card before")
 	}
 	return card, by, nil
 }
 
-// renewCard issues a new card in place of one that expires soon, if this station may.
+// renewCard issues a new card in place of one that older programs would soon refuse, if this station may.
 func (ci *cardIssuer) renewCard(old access.Card) (string, error) {
 	now := ci.now()
 	if !old.NeedsRenewal(now) || !ci.mayIssueCard(old.Person, old.Kiosk) {

@@ -58,6 +58,7 @@ type parts struct {
 
 	// Sessions.
 	sessions   *session.Store
+	warnings   warnings // may be nil
 	rateLimits *session.Limits
 	attempts   *attemptLimits
 	access     *access.Service

@@ -23,7 +23,8 @@ const (
 		"station as soon as that receives it. With only an id, all access ends. A later change of the person restores the grants that it names."
 	inviteDoc = "Admins may invite anybody; dispatchers people of the public side; village cadres and grid leaders people of the public side " +
 		"at their own station; each within the area of that role. `kiosk:` followed by a station's id stands for a tablet as that station's kiosk. An invitation works at this " +
-		"station only, once, within a day."
+		"station only, once, within a day. Where the county demands a second factor, inviting yourself needs a body, and inviting an admin a " +
+		"sign-in with password or security key at this station within the last ten minutes."
 )
 
 // peopleServer shows the county's people.

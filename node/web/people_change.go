@@ -53,9 +53,7 @@ func (s *registerServer) routes(r *router) {
 	ended := post("/v1/people/{person}/end", "end-access", "End a person's access, roles or device", 202, "people")
 	ended.Description = endDoc
 	add(r, signedIn, ended, s.endAccess)
-	invited := post("/v1/people/{person}/invitation", "invite-person", "Create an invitation", 200, "people")
-	invited.Description = inviteDoc
-	add(r, signedIn, invited, s.invitePerson)
+	s.inviteRoute(r)
 }
 
 type personChangeOutput struct {
@@ -229,11 +227,4 @@ func (s *registerServer) endAccess(ctx context.Context, c *call, in *endAccessIn
 		logNotSaved(s.log, s.access.Invitations.Revoke(in.Person))
 	}
 	return s.registers.changed(ctx, c, in.Prefer, taken, in.Person)
-}
-
-func (s *registerServer) invitePerson(_ context.Context, c *call, in *personPath) (*invitationOutput, error) {
-	if err := s.invitations.mayInvite(c.who, in.Person); err != nil {
-		return nil, err
-	}
-	return s.invitations.invite(in.Person, c.who.AsMaker())
 }

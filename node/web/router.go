@@ -44,10 +44,10 @@ type call struct {
 
 type callKey struct{}
 
-// raiseID is the operation that raises an alert. It works in expired sessions and has a rate limit of its own.
+// raiseID is the operation that raises an alert. It has a rate limit of its own.
 const raiseID = "raise"
 
-// signOutID is the operation that ends a session. It works in expired sessions.
+// signOutID is the operation that ends a session.
 const signOutID = "sign-out"
 
 // router registers routes, and does what comes before every handler: it checks origins, sessions and limits.
@@ -59,6 +59,7 @@ type router struct {
 	problems   *problemLog
 	files      *staticFiles
 	notes      *accessNotes
+	warnings   warnings // may be nil
 	proxies    []netip.Prefix
 	webRoot    func() []byte
 	now        func() time.Time
@@ -78,7 +79,7 @@ func newRouter(p *parts) *router {
 	rt := &router{
 		members: p.members, sessions: p.sessions, rateLimits: p.rateLimits, site: p.site, problems: p.problems, webRoot: p.webRoot,
 		now: p.now, metrics: p.metrics, log: p.log, mux: http.NewServeMux(), plainHTTP: map[string]bool{},
-		bodyLimits: map[string]int64{}, notes: newAccessNotes(p), files: p.files, compressed: map[string]bool{},
+		bodyLimits: map[string]int64{}, notes: newAccessNotes(p), files: p.files, compressed: map[string]bool{}, warnings: p.warnings,
 	}
 	rt.api, rt.handler = newAPI(rt.mux, p.health.Mesh().Version), rt.instrumented(rt.guard())
 	rt.mux.HandleFunc("/v1/", noRoute(rt.mux))

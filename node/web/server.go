@@ -134,7 +134,7 @@ func New(cfg Config) *Server {
 		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
 		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones, phrases: cfg.Phrases, bell: cfg.Bell,
 
-		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors, sources: rightSourcesOf(st),
+		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors, sources: rightSourcesOf(st), warnings: cfg.Warnings,
 
 		homes:    homes{st, cfg.Planned},
 		named:    cfg.Named,
@@ -190,7 +190,7 @@ func New(cfg Config) *Server {
 		maintenanceServer{cfg.Maintenance},
 		stationHealthServer{cfg.StationHealth, p.county},
 		coveredServer{cfg.Covered, p.county, p.incidents},
-		warningServer{cfg.Warnings},
+		warningServer{p.warnings},
 		newSlipServer(p),
 		changeServer{cfg.Changes, p.tracker, p.views},
 		newDocServer(p), // last: it describes the routes before it

@@ -178,37 +178,45 @@ func (s *sessionServer) signInKey(c *call, f *api.SignInForm) (*sessionOutput, e
 	if wait := s.attempts.take(time.Now(), attempt{"cards", c.from, signInRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many sign-ins from this address", "others are not affected")
 	}
-	rp, err := s.keys.relyingParty()
-	if err != nil {
+	secret, _ := s.registry.Credentials(f.Login)
+	if err := s.keys.verify(secret, f.Assertion); err != nil {
 		return nil, err
 	}
-	answer, err := json.Marshal(f.Assertion)
+	return s.starter.startSession(c, session.DeskClaims(secret, api.AuthKey))
+}
+
+// verify checks the answer of one of a person's security keys to a challenge of this station.
+func (sk *securityKeys) verify(secret alerts.Secret, assertion map[string]any) error {
+	rp, err := sk.relyingParty()
 	if err != nil {
-		return nil, wrongKey()
+		return err
+	}
+	answer, err := json.Marshal(assertion)
+	if err != nil {
+		return wrongKey()
 	}
 	parsed, err := protocol.ParseCredentialRequestResponseBytes(answer)
 	if err != nil {
-		return nil, wrongKey()
+		return wrongKey()
 	}
-	secret, _ := s.registry.Credentials(f.Login)
 	who := keyUserOf(secret)
 	challenge := parsed.Response.CollectedClientData.Challenge
 	asked, err := base64.RawURLEncoding.DecodeString(challenge)
 	if err != nil || len(who.keys) == 0 {
-		return nil, wrongKey()
+		return wrongKey()
 	}
 	_, ceremony, err := rp.BeginLogin(who, webauthn.WithChallenge(asked)) // rebuilds the session: nothing is stored between the two requests
 	if err != nil {
-		return nil, wrongKey()
+		return wrongKey()
 	}
 	// The key's use counter is not stored: that would create a new version of the register at every sign-in.
 	if _, err := rp.ValidateLogin(who, *ceremony, parsed); err != nil {
-		return nil, wrongKey()
+		return wrongKey()
 	}
-	if err := s.access.Challenges.Use(challenge); err != nil {
-		return nil, wrongKey()
+	if err := sk.access.Challenges.Use(challenge); err != nil {
+		return wrongKey()
 	}
-	return s.starter.startSession(c, session.DeskClaims(secret, api.AuthKey))
+	return nil
 }
 
 // verifyNewKey checks the answer of a new security key and returns it in storable form.

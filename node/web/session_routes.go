@@ -25,7 +25,8 @@ const (
 		"in a county that sets its own idle time."
 	signInDoc = "In the demo: `person` or `kiosk`, from this machine only. Otherwise one of: `login` " +
 		"with `password` or `assertion` (police posts and centres); `card`, `challenge` and `signature` (any station); `kiosk`, through the station's own " +
-		"kiosk listener; `resident`, for somebody without an account, who may only report and follow the own reports. With the token of an earlier session in Authorization, its websockets continue in the new one."
+		"kiosk listener; `resident`, for somebody without an account, who may only report and follow the own reports. With the token of an earlier session in Authorization, its websockets continue in the new one. " +
+		"After `expires` a session still hears, raises alerts and lists warnings; while an alarm or a warning is open, it reads and answers them."
 )
 
 // sessionServer signs people in and out.
@@ -192,7 +193,7 @@ type signOutOutput struct {
 }
 
 func (s *sessionServer) signOut(ctx context.Context, c *call, _ *struct{}) (*signOutOutput, error) {
-	s.sessions.SignOut(c.who, s.now())
+	s.sessions.SignOut(c.who)
 	s.sockets.CloseSession(c.who.Key)
 	s.endEverywhere(ctx, c.who)
 	return &signOutOutput{SetCookie: s.site.cookie("", -time.Second)}, nil
@@ -208,13 +209,13 @@ func (s *sessionServer) endEverywhere(ctx context.Context, w *session.Principal)
 		return
 	}
 	if s.attempts.take(time.Now(), attempt{"sign-out", string(w.Person), signOutRate}) > 0 {
-		s.log.Warn("too many sign-outs of one person; this session stays valid at other posts until it expires")
+		s.log.Warn("too many sign-outs of one person; other posts still accept this session; hive people end --sign-out ends it")
 		return
 	}
 	station := alerts.Subject{Station: self.ID, Kind: self.Kind}
 	end := alerts.AccessEnded{Person: w.Person, Device: w.AsDevice()}
 	if _, err := s.registry.EndAccess(context.WithoutCancel(ctx), station, uuid.NewString(), end); err != nil {
-		s.log.Warn("sign-out not passed on; the session stays valid at other posts until it expires", zap.Error(err))
+		s.log.Warn("sign-out not passed on; other posts still accept the session; hive people end --sign-out ends it", zap.Error(err))
 	}
 }
 

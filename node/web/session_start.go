@@ -28,7 +28,7 @@ func newSessionStarter(p *parts) *sessionStarter {
 // continue in the new session.
 func (s *sessionStarter) startSession(c *call, say session.Claims) (*sessionOutput, error) {
 	now := s.now()
-	old, refused := s.sessions.IdentifyForAlarms(c.token, now)
+	old, refused := s.sessions.Identify(c.token, now)
 	if refused == nil && say.Kiosk != "" && say.Since == 0 && old.Person == api.KioskPerson(say.Kiosk) {
 		say.Since = old.ProvenAt.UnixMilli() // the page was reloaded, and its receipt goes on
 	}
@@ -46,6 +46,7 @@ func (s *sessionStarter) startSession(c *call, say session.Claims) (*sessionOutp
 	if p != nil {
 		return nil, p
 	}
+	s.sessions.NoteProof(w)
 	if refused == nil && say.Method != "" && old.Person == w.Person {
 		s.sockets.ContinueSession(old.Key, w)
 	}

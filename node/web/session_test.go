@@ -359,7 +359,7 @@ func TestTheKiosk(t *testing.T) {
 	})
 }
 
-// A card that expires soon is renewed automatically, if the station may issue one; an expired card is refused.
+// An old card is renewed automatically, if the station may issue one.
 func TestAnOldCard(t *testing.T) {
 	inOwnCounty(t, func(t *testing.T, v *town) {
 		v.register()
@@ -374,7 +374,7 @@ func TestAnOldCard(t *testing.T) {
 			{access.CardLife / 3, "xinzhuang", 200, false, "a young card is left alone"},
 			{access.CardLife * 2 / 3, "zhangyong", 200, false, "another village's word is not enough"},
 			{access.CardLife * 2 / 3, "xinzhuang", 200, true, "her own village's is"},
-			{access.CardLife, "xinzhuang", 401, false, "it has ended"},
+			{3 * access.CardLife, "xinzhuang", 200, true, "age does not end it"},
 		} {
 			var err error
 			if _, h.card, err = v.ports["hancun-post"].server.enrolment.cards.newCard("volunteer", "", h.spki, time.Now().Add(-c.age)); err != nil {

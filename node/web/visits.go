@@ -117,7 +117,7 @@ func (s *visitServer) reissue(c *call, v alerts.Visit) (*session.Principal, *who
 	if err != nil {
 		return nil, nil, err
 	}
-	w, p := s.sessions.IdentifyForAlarms(token, s.now())
+	w, p := s.sessions.Identify(token, s.now())
 	if p != nil {
 		return nil, nil, p
 	}

@@ -100,7 +100,7 @@ export class OwnCounty {
       body: JSON.stringify(body),
     });
     if (!answer.ok) throw new Error(`${url}: ${answer.status} ${await answer.text()}`);
-    return answer.json();
+    return answer.status === 204 ? {} : answer.json();
   }
 
   /** Calls a station's API on its loopback port. */
@@ -186,6 +186,14 @@ export class OwnCounty {
       post: (path, body) => this.#post(this.#api(station, path), body, token),
       get: async (path) => (await fetch(this.#api(station, path), { headers: { Authorization: `Bearer ${token}` } })).json(),
     };
+  }
+
+  /** Moves the county's time ahead of this machine's, as an admin can. His own session ages too, so he signs in again. */
+  async goAhead(ms) {
+    const api = (path) => this.#api(this.stations[0], path);
+    await this.#post(api('/v1/clock'), { time: new Date(Date.now() + ms).toISOString() }, await this.#admin());
+    this.#token = this.#post(api('/v1/session'), { login: 'yu', password }).then((a) => a.token);
+    await this.#token;
   }
 
   /** Runs hive in the folder that holds the stations' directories, and returns what it prints. */

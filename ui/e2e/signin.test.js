@@ -164,4 +164,16 @@ test('the only admin has lost password and phone, and root makes him a link', lo
   await type(/^动态码/, app(key));
   await page.getByRole('link', { name: '开始使用' }).click();
   await button('添加人员').waitFor();
+
+  // His open page alone does not give him, or anybody, another such link.
+  await button(/于工/).last().click();
+  await button('邀请').click();
+  await page.getByText(/邀请自己，要再输入一次密码/).waitFor();
+  await type(/^密码/, password);
+  await page.getByText('登录名或密码不对').waitFor();
+  await type(/^密码/, fresh);
+  await page.getByLabel(/^动态码/).waitFor();
+  await shot(page, 'sign-in-invite-oneself');
+  await type(/^动态码/, app(key, 30));
+  await page.getByLabel(/^链接/).waitFor();
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { test } from 'node:test';
 import { violations } from './axe.js';
-import { agree } from './enrol.js';
+import { agree, password } from './enrol.js';
 import { front, raise } from './front.js';
 import { assertFrame } from './inview.js';
 import { inSmallCounty, narrow, onDuty } from './seats.js';
@@ -164,5 +164,60 @@ inSmallCounty((seats) => {
     const [file] = await Promise.all([desk.waitForEvent('download'), button(roll, '导出名单').click()]);
     assert.match(file.suggestedFilename(), /^叫应名单-洪水红色预警-.*\.xlsx$/);
     assert.ok((await readFile(await file.path())).includes('xl/worksheets/'), 'it is a workbook');
+  });
+
+  test('pages that nobody has touched for a week ring and answer, and a desk says when its watch has ended', { timeout: 600_000 }, async () => {
+    const { county } = seats;
+    const week = 7 * 24 * 3_600_000;
+    const desk = await seats.desk('disp-li');
+    const tian = await seats.phone('cadre-tian', { station: 'xinzhuang' });
+    const kiosk = await seats.kiosk();
+    const asksPassword = desk.getByText('请重新输入密码。');
+    for (const i of (await (await county.as()).get('/v1/incidents')).incidents) {
+      await (await county.as('township-qi')).post(`/v1/incidents/${i.id}/events`, { kind: 'stood_down' });
+    }
+    await county.goAhead(week);
+    await county.kill('hancun-post');
+    await county.begin('hancun-post');
+    await asksPassword.waitFor();
+    await desk.reload();
+    await onDuty(desk);
+    await asksPassword.waitFor();
+    await shot(desk, 'aged');
+
+    const qi = await county.as('township-qi');
+    const villages = (await qi.get('/v1/warnings/villages')).villages.map((v) => v.id);
+    const until = Math.round((Date.now() + week) / 1000) + 7200;
+    const sent = await qi.post('/v1/warnings', { terms: { hazard: 'flood', level: 'red', issuer: '县防指', advice: order, move: true, until, villages } });
+    await button(kiosk, /洪水红色预警(?!已解除)/).waitFor();
+    await sounds(tian, 'first');
+    await button(ringing(tian), '收到').click();
+    await button(desk, /洪水红色预警.*没叫应/).click();
+    await desk.getByRole('main', { name: '叫应名单' }).getByText('还有 1 个村没叫应').waitFor();
+    assert.equal(await asksPassword.count(), 0);
+    await shot(desk, 'aged-roll');
+    await qi.post(`/v1/warnings/${sent.id}/steps`, { step: 'end', version: sent.version });
+    await asksPassword.waitFor();
+
+    await desk.reload();
+    await onDuty(desk);
+    await raise(kiosk, 'fire');
+    await desk.getByRole('region', { name: '警情队列' }).getByText('着火了').first().click();
+    await button(desk, /^签收/).click();
+    await desk.getByText('已签收').first().waitFor();
+    await button(tian.getByRole('alertdialog', { name: /着火了/ }), /^我去/).click();
+    await desk.getByText('田守业').first().waitFor();
+    assert.equal(await asksPassword.count(), 0);
+
+    const li = await county.as('disp-li');
+    await li.post(`/v1/people/${li.id}/end`, { sign_out: true });
+    await desk.getByText('值守已中断，本页收不到报警。').waitFor();
+    await sounds(desk, 'ended');
+    await shot(desk, 'ended-watch');
+    await button(desk, '重新登录').click();
+    await desk.getByLabel('密码', { exact: true }).fill(password);
+    await desk.keyboard.press('Enter');
+    await desk.getByText('值守已中断').waitFor({ state: 'detached' });
+    await desk.getByText('已连接').first().waitFor();
   });
 });

@@ -7,11 +7,11 @@
 
   // Signs another person in at a desk, or renews the session. Input and selection stay, and alarms continue.
   const { pageDesks, desk }: { pageDesks: PageDesks; desk: Desk } = $props();
-  const same = $derived(desk.session.lapsed || desk.session.ending);
+  const same = $derived(desk.session.lapsed || desk.session.ending || desk.session.refused !== '');
 </script>
 
 <Dialog title={say(same ? 'change.again' : 'change.title')} close={() => (desk.changing = false)}>
-  <p class="quiet">{say('change.keeps')}</p>
+  {#if !desk.session.refused}<p class="quiet">{say('change.keeps')}</p>{/if}
   <PasswordForm
     login={same ? desk.session.login : ''}
     button={say('change.enter')}

@@ -15,7 +15,7 @@
   const page = $derived((clock.now, Date.now()));
   const silent = $derived(desk.feed.lastMessageAt > 0 && page - desk.feed.lastMessageAt > deadAfter);
   const down = $derived(desk.feed.downSince > 0 && page - desk.feed.downSince > shownAfter);
-  const lost = $derived(desk.feed.state !== 'idle' && (silent || down));
+  const lost = $derived(desk.feed.state !== 'idle' && !desk.session.refused && (silent || down));
   const since = $derived(desk.feed.lastMessageAt || desk.feed.downSince);
 
   /** The desk has its own list of stations. */

@@ -22,7 +22,7 @@
   const client = new Client(
     () => session.base,
     () => session.tokenFor(session.base),
-    () => (session.authenticated && session.token ? session.renewed(session.base) : undefined),
+    (reading) => session.renewed(session.base, reading),
   );
   const nobody = new Client(
     () => '',

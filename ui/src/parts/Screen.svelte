@@ -8,6 +8,7 @@
   import type { Page } from '../lib/browser/pages.gen';
   import { syncTones } from '../lib/desk/tones.svelte';
   import { dispatchRoles, has } from '../lib/session/session.svelte';
+  import type { Tone } from '../lib/sound/sound.svelte';
   import { findTones } from '../lib/talk/findtones';
   import { isApple } from '../lib/browser/agent';
   import { say } from '../words/words.svelte';
@@ -36,7 +37,12 @@
     if (pageDesks.desk?.county.known) void loadLater();
   });
 
-  $effect(() => syncTones(pageDesks.sound, pageDesks.desks, pageDesks.desks.flatMap((d) => [...findTones(d), ...d.warningTones])));
+  // A watch that has ended sounds until somebody is at the page.
+  const ended = $derived(pageDesks.desks.some((d) => d.own.duty && d.session.refused !== '' && d.feed.state !== 'up'));
+  let unnoticed = $derived(ended);
+  const endedTones = $derived<[string, Tone][]>(unnoticed ? [['ended', 'ended']] : []);
+
+  $effect(() => syncTones(pageDesks.sound, pageDesks.desks, [...endedTones, ...pageDesks.desks.flatMap((d) => [...findTones(d), ...d.warningTones])]));
 
   const sounds = $derived(pageDesks.desk !== undefined);
   const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories)));
@@ -54,6 +60,8 @@
     return alarms.ringing.length + warningTones.length > 0 || (own.duty && (called || unknown));
   }
 </script>
+
+<svelte:window onpointerdowncapture={() => (unnoticed = false)} onkeydowncapture={() => (unnoticed = false)} />
 
 {#if pageDesks.desk}
   {@const desk = pageDesks.desk}

@@ -4,12 +4,22 @@
   import { say } from '../words/words.svelte';
   import Bar from './Bar.svelte';
 
-  // Warns before a session expires and offers to renew it. With a device card the renewal is automatic.
+  // Says that a watch has ended, or that a desk wants its password. A device card renews its session by itself.
   const { desk }: { desk: Desk } = $props();
   const { session } = $derived(desk);
 </script>
 
-{#if session.lapsed}
+{#if session.refused && session.way === 'password'}
+  <Bar kind="silent" role="alert" rank="silent">
+    <span><strong>{say('session.deaf')}</strong> {say('session.deaf.means')}</span>
+    <button type="button" onclick={() => (desk.changing = true)}>{say('session.again')}</button>
+  </Bar>
+{:else if session.refused}
+  <Bar kind="silent" role="alert" rank="silent">
+    <span><strong>{say('card.refused')}</strong> {say('card.refused.means')}</span>
+    <a href="/enrol">{say('card.anew')}</a>
+  </Bar>
+{:else if session.lapsed}
   <Bar kind="stale" role="alert" rank="silent">
     <span><strong>{say('session.over')}</strong> {say('session.over.means')}</span>
     <button type="button" onclick={() => (desk.changing = true)}>{say('session.again')}</button>
@@ -18,11 +28,6 @@
   <Bar kind="stale" rank="note">
     <span>{say('session.ending', { time: timeOf(session.expires, clock.now).slice(0, 5) })}</span>
     <button type="button" onclick={() => (desk.changing = true)}>{say('session.go.on')}</button>
-  </Bar>
-{:else if session.refused}
-  <Bar kind="stale" role="alert" rank="silent">
-    <span><strong>{say('card.refused')}</strong> {say('card.refused.means')}</span>
-    <a href="/enrol">{say('card.anew')}</a>
   </Bar>
 {:else if desk.renewal.due}
   <Bar kind="stale" rank="note">

@@ -12,6 +12,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/documents"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/internal/host/accessline"
 )
 
@@ -111,6 +112,15 @@ func (r *Registry) checkTurn(by alerts.Subject, h *HomeChange) error {
 	return r.county.CheckTurn(by, h.ClientID, &alerts.ConfigSet{Config: alerts.KindStationsSet})
 }
 
+// CheckProven refuses changes that make an admin, unless by may do that now.
+func (r *Registry) CheckProven(by alerts.Subject, changes []api.PersonChange) error {
+	makesAdmin := func(c api.PersonChange) bool { return c.Grants != nil && rights.MakesAdmin(r.Grants(c.ID), *c.Grants) }
+	if !slices.ContainsFunc(changes, makesAdmin) {
+		return nil
+	}
+	return rights.CheckProven(r.county.Rules(), by)
+}
+
 func (r *Registry) mayChangePeople(by alerts.Subject, h *HomeChange, passOver []alerts.StationID) error {
 	roles, err := grantedRoles(r.county.Rules(), h.Changes)
 	if err != nil {
@@ -120,6 +130,9 @@ func (r *Registry) mayChangePeople(by alerts.Subject, h *HomeChange, passOver []
 		return err
 	}
 	if err := r.checkOwnRoles(by, h); err != nil {
+		return err
+	}
+	if err := r.CheckProven(by, h.Changes); err != nil {
 		return err
 	}
 	if err := r.mayChangeBells(h.Changes, passOver); err != nil {

@@ -8,6 +8,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/internal/office/losses"
 )
 
@@ -17,6 +18,11 @@ func (o *Office) SetConfig(ctx context.Context, by alerts.Subject, clientID stri
 	next, err := o.propose(by, which, text)
 	if err != nil {
 		return api.Submitted{}, err
+	}
+	if was := o.county.Rules(); which == alerts.KindRulesSet && rights.WeakensSignIn(was.SignIn.Value(), next.Rules.SignIn.Value()) {
+		if err := rights.CheckProven(was, by); err != nil {
+			return api.Submitted{}, err
+		}
 	}
 	return o.door.PutConfig(ctx, by, clientID, which, next.Version, next.Text)
 }

@@ -126,6 +126,9 @@ func (p People) plan(ctx context.Context, in *Input) (*Plan, error) {
 	plan.Fingerprint, err = json.Marshal(changes)
 	plan.Fingerprint = append(plan.Fingerprint, territory.text...)
 	plan.Apply = func(ctx context.Context, done func(Step)) error {
+		if err := p.Registry.CheckProven(in.By, slices.Concat(slices.Collect(maps.Values(changes))...)); err != nil {
+			return err // before any village is imported
+		}
 		if _, err := record(ctx, p.Office, p.Door, in.By, territory); err != nil {
 			return errStreets(err)
 		}

@@ -3,6 +3,7 @@ package losses
 import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/county/rights"
 )
 
 // signIn says what a stricter rule for signing in takes from people, and what protection a looser one takes from the county.
@@ -31,9 +32,7 @@ func (x *comparison) signIn() {
 			Do:   alerts.Textf("先设好两位管理员，以后互相办理", "the county needs at least two admins, who do this for each other"),
 		})
 	}
-	longerIdle := was.IdleMinutes > 0 && (now.IdleMinutes == 0 || now.IdleMinutes > was.IdleMinutes)
-	switchedOff := was.SecondFactor && !now.SecondFactor || was.NoOwnRoles && !now.NoOwnRoles
-	if longerIdle || switchedOff {
+	if rights.WeakensSignIn(was, now) {
 		x.add(api.Loss{
 			Kind: "sign_in", ID: "loosened",
 			What: alerts.Textf("登录规定放宽了，账号受到的保护随之减少", "the rules for signing in become looser, and accounts are less protected"),

@@ -48,7 +48,7 @@ type Finder struct {
 	Now    func() time.Time
 }
 
-// Answer says what this station knows. A device that was not seen for the life of a card no longer counts.
+// Answer says what this station knows. A device that was not seen for half a year no longer counts: its owner may need a slip.
 func (f Finder) Answer(q Question) (a Answer) {
 	var devices []access.Device
 	if q.Person != "" {

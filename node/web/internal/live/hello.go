@@ -143,7 +143,10 @@ func (s *socket) handleHello(b []byte, token string) {
 	if f.Token != "" {
 		token = f.Token
 	}
-	w, p := s.hub.sessions.IdentifyForAlarms(token, s.hub.now())
+	w, p := s.hub.sessions.Identify(token, s.hub.now())
+	if p == nil {
+		p = s.hub.sessions.MayListen(w, s.hub.now())
+	}
 	if p != nil {
 		s.sendError(p.Code, p.Detail+": "+p.Do)
 		s.close(CloseEnded)

@@ -283,8 +283,6 @@ func (h *Hub) onTick(now time.Time) {
 		case since != 0 && since < stuck:
 			h.metrics.closed(closeSlow)
 			s.kill()
-		case s.who.MustClose(date):
-			s.close(CloseEnded)
 		default:
 			h.refreshSessionLocked(s, self)
 			h.applyDelayedLocked(s)

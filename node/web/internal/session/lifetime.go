@@ -3,44 +3,64 @@ package session
 import (
 	"cmp"
 	"fmt"
-	"slices"
+	"maps"
 	"time"
 
-	"hivemesh/alerts"
-	"hivemesh/node/access"
 	"hivemesh/node/api"
 )
 
+// These are all the lifetimes of a sign-in. None of them ends a session: past one, its person has to prove again who he is for
+// anything but his watch, see watch.go. A page does that by itself with a card; at a desk it asks for the password.
 const (
-	// IdleLimit is how long a desk's session may be unused. Nobody may have anything to decide for hours at night, but
-	// an abandoned screen must not stay open for the next visitor.
+	// Life is how long a session stays young: one long shift.
+	Life = 12 * time.Hour
+	// IdleLimit is how long a desk's session stays young without use, unless the county sets its own minutes. An abandoned screen
+	// must not stay open for the next visitor.
 	IdleLimit = 4 * time.Hour
-	// alarmGrace is how long after Life a session still receives alarms when it reconnects: long enough for the
-	// next shift to sign in. A desk's open websocket is never closed for its age.
-	alarmGrace = 12 * time.Hour
-	// maxLastUsed bounds the sessions whose last use is known.
-	maxLastUsed = 4096
+	// proofLife is how long a sign-in at a desk proves that its person is the one who sits there.
+	proofLife = 10 * time.Minute
 )
 
-// alarmsUntil is when the session no longer receives alarms after reconnecting.
-func (w *Principal) alarmsUntil() time.Time {
-	if w.Method == "" {
-		return w.Expires
+// maxLastUsed bounds the sessions whose last use is known.
+const maxLastUsed = 4096
+
+// Aged returns the problem of a session that is past a lifetime, or nil.
+func (s *Store) Aged(w *Principal, now time.Time) *api.Problem {
+	idle, rule := s.isIdle(w, now), s.IdleRule()
+	switch {
+	case idle && rule > 0:
+		return Unauthorized("locked", fmt.Sprintf("this session was unused for %.0f minutes, the county's limit; alarms still sound", rule.Minutes()))
+	case !now.Before(w.Expires):
+		return expired(w, now)
+	case idle:
+		p := Unauthorized("idle", fmt.Sprintf("this session was unused for %.0f hours; alarms still sound", IdleLimit.Hours()))
+		p.Do = "enter the password again at POST /v1/session, with this token in Authorization, to continue"
+		return p
 	}
-	return w.Expires.Add(alarmGrace)
+	return nil
 }
 
-// MustClose reports whether the session's open websockets must be closed. Those of desks stay open for alarms.
-func (w *Principal) MustClose(now time.Time) bool {
-	return !w.Method.AtDesk() && !now.Before(w.alarmsUntil())
+func expired(w *Principal, now time.Time) *api.Problem {
+	return Unauthorized("expired", fmt.Sprintf("the session ended at %s; this station's clock says %s",
+		w.Expires.UTC().Format(time.RFC3339), now.UTC().Format(time.RFC3339)))
+}
+
+// IdleRule is the county's own limit for unused desks' sessions; 0: it has none, and IdleLimit applies.
+func (s *Store) IdleRule() time.Duration {
+	return time.Duration(s.station.Rules().SignIn.Value().IdleMinutes) * time.Minute
 }
 
 // Touch notes that a desk's session is used. An idle session stays idle until the password is entered.
 func (s *Store) Touch(w *Principal, now time.Time) {
-	if !w.Method.AtDesk() || s.lockedByRule(w, now) {
-		return
+	if w.Method.AtDesk() && !s.isIdle(w, now) {
+		s.noteUse(w, now)
 	}
-	if s.IdleRule() > 0 || !s.isIdle(w, now) {
+}
+
+// NoteOnDuty says that the session has a live connection on duty. Under the county's rule that counts as use, also for a
+// session that was idle here: a desk may come back after a long cut, or from another post.
+func (s *Store) NoteOnDuty(w *Principal, now time.Time) {
+	if w.Method.AtDesk() && s.IdleRule() > 0 && canBeOnDuty(s.station.Rules(), w.Subject) {
 		s.noteUse(w, now)
 	}
 }
@@ -78,75 +98,28 @@ func (s *Store) isIdle(w *Principal, now time.Time) bool {
 	return now.Sub(last) >= cmp.Or(rule, IdleLimit)
 }
 
-// expiredOrIdle is the problem for a session that may only receive and raise alarms. While an alarm is open that its
-// person can see, the session stays usable without a password.
-func (s *Store) expiredOrIdle(w *Principal, now time.Time) *api.Problem {
-	var p *api.Problem
-	switch {
-	case s.lockedByRule(w, now):
-		return Unauthorized("locked", fmt.Sprintf("this session was unused for %.0f minutes, the county's limit; alarms still sound", s.IdleRule().Minutes()))
-	case !now.Before(w.Expires):
-		p = sessionExpired(w, now)
-	case s.isIdle(w, now):
-		p = Unauthorized("idle", fmt.Sprintf("this session was unused for %.0f hours; alarms still sound", IdleLimit.Hours()))
-		p.Do = "enter the password again at POST /v1/session, with this token in Authorization, to continue"
-	default:
-		return nil
-	}
-	if w.Method != "" && s.hasOpenAlarm(w) {
-		return nil
-	}
-	return p
+// NewlyLocked reports whether a session is refused as locked for the first time.
+func (s *Store) NewlyLocked(w *Principal) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.locked.add(w.Key)
 }
 
-func (s *Store) hasOpenAlarm(w *Principal) bool {
-	rules := s.station.Rules()
-	return slices.ContainsFunc(s.station.Open(), func(i *alerts.Incident) bool {
-		return i.AlarmOpen() && rules.ClassOf(w.Subject, i) != ""
-	})
+// NoteProof says that the person of a desk's session has just signed in here. It goes by this machine's running time, because
+// an admin's open page can set the county's time back.
+func (s *Store) NoteProof(w *Principal) {
+	if !w.Method.AtDesk() {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	maps.DeleteFunc(s.proven, func(_ Key, at time.Time) bool { return time.Since(at) >= proofLife })
+	s.proven[w.Key] = time.Now()
 }
 
-// mayContinue decides whether a session is still valid here. It is asked every second, since access of the person, the
-// device or the issuing station may have ended.
-//
-// A village station can be stolen. Outside the demo its signature therefore makes nobody police, dispatcher or admin at
-// another station.
-func (s *Store) mayContinue(w *Principal, p alerts.Person, self api.StationInfo) bool {
-	if s.demo {
-		return true
-	}
-	signer, known := s.station.Issuer(w.issuer)
-	if !known || w.Method == "" || !signer.SessionValidAt(access.Issuer{Station: self.ID, Kind: self.Kind}) {
-		return false
-	}
-	if w.issuer != self.ID && s.openedAfterRetirement(w) {
-		return false
-	}
-	if !w.Kiosk && len(p.Roles) == 0 || !s.station.Admits(w.Person, w.Device, w.ProvenAt) {
-		return false
-	}
-	if s.ended(w) {
-		return false
-	}
-	if w.Method != api.AuthCard {
-		return true
-	}
-	carded, known := s.station.Issuer(w.cardIssuer)
-	if w.Kiosk {
-		return known && carded.MayIssueKioskCard(w.Station)
-	}
-	return known && carded.MayIssueCard(p)
-}
-
-// openedAfterRetirement reports whether the station that signed a token had been replaced by then. It goes by the token's end, so
-// that a false date gains no more than Life.
-func (s *Store) openedAfterRetirement(w *Principal) bool {
-	station, ok := s.station.(interface {
-		RetiredAt(alerts.StationID) (time.Time, bool)
-	})
-	if !ok {
-		return false
-	}
-	at, retired := station.RetiredAt(w.issuer)
-	return retired && w.Expires.After(at.Add(Life))
+func (s *Store) justProven(w *Principal) bool {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	at, ok := s.proven[w.Key]
+	return ok && time.Since(at) < proofLife
 }

@@ -16,9 +16,6 @@ import (
 	"hivemesh/node/web/internal/strict"
 )
 
-// Life is how long a token is valid: one long shift.
-const Life = 12 * time.Hour
-
 // kioskVisit is how long a kiosk is shown a sealed or silent report that was made in its session. A later session is not, unless it
 // continues that one.
 const kioskVisit = time.Hour
@@ -87,10 +84,11 @@ type Store struct {
 	demo      bool
 	now       func() time.Time // the time that the stations agree on, since several of them check a token
 	mu        sync.Mutex
-	signedOut map[Key]time.Time // until the tokens would expire
+	signedOut keySet
 	checked   map[Key]verified  // tokens whose signature was checked recently
 	lastUsed  map[Key]time.Time // last use of sessions at desks
-	locked    map[Key]time.Time // those that NewlyLocked has returned, until they expire
+	locked    keySet            // those that NewlyLocked has reported
+	proven    map[Key]time.Time // recent sign-ins at desks; see NoteProof
 	began     time.Time         // earlier use is unknown
 }
 
@@ -98,7 +96,7 @@ type Store struct {
 func NewStore(station Station, demo bool, now func() time.Time) *Store {
 	return &Store{
 		station: station, demo: demo, now: now, began: now(),
-		signedOut: map[Key]time.Time{}, checked: map[Key]verified{}, lastUsed: map[Key]time.Time{}, locked: map[Key]time.Time{},
+		checked: map[Key]verified{}, lastUsed: map[Key]time.Time{}, proven: map[Key]time.Time{},
 	}
 }
 
@@ -115,9 +113,6 @@ const (
 	// maxChecked bounds the remembered tokens; further ones are checked every time.
 	maxChecked = 4096
 )
-
-// maxSignedOut bounds the remembered tokens that were signed out.
-const maxSignedOut = 10_000
 
 // Open returns the token of a new session.
 func (s *Store) Open(c Claims, now time.Time) (string, error) {
@@ -141,20 +136,8 @@ func Unauthorized(code, detail string) *api.Problem {
 	return api.NewProblem(http.StatusUnauthorized, code, detail, "sign in at POST /v1/session and send Authorization: Bearer <token>")
 }
 
-// Identify returns who a token belongs to. It refuses expired and idle sessions.
+// Identify returns who a token belongs to, whatever its age: see Aged.
 func (s *Store) Identify(token string, now time.Time) (*Principal, *api.Problem) {
-	w, p := s.IdentifyForAlarms(token, now)
-	if p == nil {
-		p = s.expiredOrIdle(w, now)
-	}
-	if p != nil {
-		return nil, p
-	}
-	return w, nil
-}
-
-// IdentifyForAlarms also accepts sessions that are expired or idle: they still receive alarms and may raise them.
-func (s *Store) IdentifyForAlarms(token string, now time.Time) (*Principal, *api.Problem) {
 	if token == "" {
 		return nil, Unauthorized("not_signed_in", "nobody is signed in")
 	}
@@ -167,11 +150,8 @@ func (s *Store) IdentifyForAlarms(token string, now time.Time) (*Principal, *api
 		Key: key, began: time.Unix(c.Issued, 0), Expires: time.Unix(c.Expires, 0), Kiosk: c.Kiosk != "", Resident: c.Resident != "",
 		Method: c.Method, Device: c.Device, nonce: c.Nonce, ProvenAt: time.UnixMilli(c.Since), cardIssuer: c.Card, issuer: c.issuer,
 	}
-	if !now.Before(w.alarmsUntil()) {
-		return nil, sessionExpired(w, now)
-	}
 	s.mu.Lock()
-	_, gone := s.signedOut[key]
+	gone := s.signedOut.has[key]
 	s.mu.Unlock()
 	if gone {
 		return nil, Unauthorized("signed_out", "this session was signed out")
@@ -192,12 +172,8 @@ func (s *Store) IdentifyForAlarms(token string, now time.Time) (*Principal, *api
 		}
 		return nil, Unauthorized("access_ended", "this session is no longer valid here: access of the person, the device or the issuing station has ended")
 	}
+	w.Unproven = !s.demo && !s.justProven(w)
 	return w, nil
-}
-
-func sessionExpired(w *Principal, now time.Time) *api.Problem {
-	return Unauthorized("expired", fmt.Sprintf("the session ended at %s; this station's clock says %s",
-		w.Expires.UTC().Format(time.RFC3339), now.UTC().Format(time.RFC3339)))
 }
 
 // readToken checks a token's signature and returns its claims.
@@ -257,18 +233,13 @@ func (s *Store) Refresh(w *Principal, self api.StationInfo) bool {
 }
 
 // SignOut signs a session out at this station.
-func (s *Store) SignOut(w *Principal, now time.Time) {
+func (s *Store) SignOut(w *Principal) {
 	if w.Resident {
 		return // anybody can sign out so any number of times; full, the list would forget others' sign-outs
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for k, until := range s.signedOut {
-		if until.Before(now) || len(s.signedOut) >= maxSignedOut {
-			delete(s.signedOut, k)
-		}
-	}
-	s.signedOut[w.Key] = w.alarmsUntil()
+	s.signedOut.add(w.Key)
 }
 
 // AsMaker returns the source of what the session makes for others. A desk is no part of it: signing out there ends nothing.

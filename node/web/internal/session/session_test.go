@@ -46,13 +46,14 @@ func TestHowADesksSessionEnds(t *testing.T) {
 		then             func(*stubStation, *Store, *Principal)
 		requests, alarms string // codes of the problems
 	}{
-		"in use":         {after: IdleLimit - time.Second},
-		"unused":         {after: IdleLimit, requests: "idle"},
-		"after a shift":  {after: Life, requests: "expired"},
-		"after two":      {after: Life + alarmGrace, requests: "expired", alarms: "expired"},
-		"signed out":     {then: func(_ *stubStation, s *Store, w *Principal) { s.SignOut(w, began) }, requests: "signed_out", alarms: "signed_out"},
-		"a new password": {then: func(st *stubStation, _ *Store, _ *Principal) { st.password = "new" }, requests: "access_ended", alarms: "access_ended"},
-		"no role left":   {then: func(st *stubStation, _ *Store, _ *Principal) { st.roles = nil }, requests: "access_ended", alarms: "access_ended"},
+		"in use":               {after: IdleLimit - time.Second},
+		"unused":               {after: IdleLimit, requests: "idle"},
+		"after a shift":        {after: Life, requests: "expired"},
+		"after a year":         {after: 366 * 24 * time.Hour, requests: "expired"},
+		"a dispatcher no more": {after: Life, then: func(st *stubStation, _ *Store, _ *Principal) { st.roles = []alerts.Role{alerts.Auditor} }, requests: "expired", alarms: "expired"},
+		"signed out":           {then: func(_ *stubStation, s *Store, w *Principal) { s.SignOut(w) }, requests: "signed_out", alarms: "signed_out"},
+		"a new password":       {then: func(st *stubStation, _ *Store, _ *Principal) { st.password = "new" }, requests: "access_ended", alarms: "access_ended"},
+		"no role left":         {then: func(st *stubStation, _ *Store, _ *Principal) { st.roles = nil }, requests: "access_ended", alarms: "access_ended"},
 	} {
 		st := &stubStation{roles: []alerts.Role{alerts.Dispatcher}, password: "old"}
 		s := NewStore(st, false, func() time.Time { return began })
@@ -64,14 +65,18 @@ func TestHowADesksSessionEnds(t *testing.T) {
 		if c.then != nil {
 			c.then(st, s, w)
 		}
-		code := func(_ *Principal, p *api.Problem) string {
+		now := began.Add(c.after)
+		code := func(check func(*Principal, time.Time) *api.Problem) string {
+			w, p := s.Identify(token, now)
+			if p == nil {
+				p = check(w, now)
+			}
 			if p == nil {
 				return ""
 			}
 			return p.Code
 		}
-		now := began.Add(c.after)
-		if requests, alarms := code(s.Identify(token, now)), code(s.IdentifyForAlarms(token, now)); requests != c.requests || alarms != c.alarms {
+		if requests, alarms := code(s.Aged), code(s.MayListen); requests != c.requests || alarms != c.alarms {
 			t.Errorf("%s: requests get %q and alarms %q, want %q and %q", name, requests, alarms, c.requests, c.alarms)
 		}
 	}
@@ -79,13 +84,24 @@ func TestHowADesksSessionEnds(t *testing.T) {
 
 // Anybody can sign out as a resident, as often as he likes: that must not bring sessions back that people have ended.
 func TestResidentsEndNobodysSignOut(t *testing.T) {
-	s, now := NewStore(&stubStation{}, false, time.Now), time.Now()
-	officer := &Principal{Key: Key{1}, Expires: now.Add(time.Hour)}
-	s.SignOut(officer, now)
+	s := NewStore(&stubStation{}, false, time.Now)
+	officer := &Principal{Key: Key{1}}
+	s.SignOut(officer)
 	for k := range 3 {
-		s.SignOut(&Principal{Key: Key{2, byte(k)}, Expires: now.Add(time.Hour), Resident: true}, now)
+		s.SignOut(&Principal{Key: Key{2, byte(k)}, Resident: true})
 	}
-	if _, still := s.signedOut[officer.Key]; !still || len(s.signedOut) != 1 {
-		t.Errorf("%d sign-outs are remembered, want the officer's", len(s.signedOut))
+	if !s.signedOut.has[officer.Key] || len(s.signedOut.has) != 1 {
+		t.Errorf("%d sign-outs are remembered, want the officer's", len(s.signedOut.has))
+	}
+}
+
+func TestAFullSetForgetsItsOldestKey(t *testing.T) {
+	var ks keySet
+	key := func(n int) Key { return Key{byte(n), byte(n >> 8)} }
+	for n := range maxKeys + 1 {
+		ks.add(key(n))
+	}
+	if ks.has[key(0)] || ks.add(key(1)) || len(ks.has) != maxKeys {
+		t.Errorf("%d keys are kept, and not the latest", len(ks.has))
 	}
 }

@@ -5953,6 +5953,19 @@ export interface InvitationInfoResponse {
   station: string;
   until: string;
 }
+export interface InvitationRequest {
+  /**
+   * instead of both: result of navigator.credentials.get, see POST /v1/session/key
+   */
+  assertion?: {
+    [k: string]: unknown;
+  };
+  current_password?: string;
+  /**
+   * with the password: the code from the authenticator app
+   */
+  otp?: string;
+}
 export interface InvitationResponse {
   /**
    * to enter at /enrol of the link's station

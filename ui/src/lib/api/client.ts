@@ -30,8 +30,8 @@ export class Client {
   constructor(
     private readonly base: () => string,
     private readonly token: () => string,
-    /** Called when the station answers 401. If it returns a promise, a reading waits for that and is sent once more; a change never is. */
-    private readonly onUnauthorized: () => Promise<void> | undefined = () => undefined,
+    /** Called when the station refuses the session. If it returns a promise, the request waits for that and is sent once more. */
+    private readonly onUnauthorized: (reading: boolean) => Promise<void> | undefined = () => undefined,
   ) {}
 
   /** Incidents in the answer have their long lists in pages, unless the station is older. */
@@ -111,7 +111,7 @@ export class Client {
       ask.onerror = ask.onabort = () => reject(new Unreachable());
       signal?.addEventListener('abort', () => ask.abort());
       ask.onload = () => {
-        if (ask.status === 401) void this.onUnauthorized();
+        if (ask.status === 401) void this.onUnauthorized(false)?.catch(() => undefined);
         if (ask.status >= 200 && ask.status < 300) resolve(JSON.parse(ask.responseText) as T);
         else reject(new Problem(ask.status, problemOf(ask.responseText)));
       };
@@ -165,11 +165,16 @@ export class Client {
     try {
       return await send();
     } catch (e) {
-      if (!(e instanceof Problem && e.status === 401)) throw e;
-      const signedIn = this.token() && this.token() !== token ? Promise.resolve() : this.onUnauthorized();
-      if (!signedIn || method !== 'GET') throw e;
+      // A wrong password or code in the body has the same status.
+      if (!(e instanceof Problem && e.status === 401) || e.body.where) throw e;
+      const reading = method === 'GET';
+      const signedIn = reading && this.token() && this.token() !== token ? Promise.resolve() : this.onUnauthorized(reading);
+      if (!signedIn) throw e;
+      if (!reading) return signedIn.then(send, () => Promise.reject(e));
       const key = JSON.stringify([path, more]);
-      const held = this.#held.get(key) ?? signedIn.then(send).finally(() => this.#held.delete(key));
+      // With the same token it may have to wait again.
+      const again = (): Promise<T> => (this.token() === token ? this.#fetch(method, path, body, type, within, parse, credentials, more) : send());
+      const held = this.#held.get(key) ?? signedIn.finally(() => this.#held.delete(key)).then(again, () => Promise.reject(e));
       this.#held.set(key, held);
       return held as Promise<T>;
     }

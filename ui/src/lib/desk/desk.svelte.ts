@@ -2,7 +2,7 @@ import type { Action, EventResponse, Hello, Place, RaiseBody, ServerFrame, Shown
 import { Alarms, type Ringing } from '../duty/alarms.svelte';
 import { Bell } from '../session/bell.svelte';
 import { CheckIns } from '../duty/checkins.svelte';
-import { Client, Problem } from '../api/client';
+import { Client } from '../api/client';
 import { County } from '../county/county.svelte';
 import { deciding } from '../incident/decisions';
 import { forgetDrafts } from '../outbox/draft.svelte';
@@ -109,14 +109,14 @@ export class Desk {
       ensureToken: (base) => session.ensureToken(base),
       hello: () => this.#hello(),
       onFrame: (f) => this.#onFrame(f),
-      onSessionEnded: () => void this.#renew(true),
+      onSessionEnded: () => this.#onSessionEnded(),
       // A hello without cursors requests everything again and is always valid.
       onBadHello: () => (this.county.cursors = {}),
     });
     this.client = new Client(
       () => this.feed.base,
       () => this.session.tokenFor(this.feed.base),
-      () => (this.session.way === 'password' ? this.session.renewed(this.feed.base) : undefined),
+      (reading) => this.session.renewed(this.feed.base, reading),
     );
     this.photos = new Photos((hash) => this.client.picture(hash));
     // A resident's phone learns its id from the station, which may answer after the first report was written.
@@ -289,6 +289,8 @@ export class Desk {
     switch (frame.type) {
       case 'welcome':
         this.#welcomed();
+        this.session.refused = '';
+        this.session.resume();
         this.own.welcomed(frame.fixes ?? false);
         if (this.session.authenticated && this.feed.base === window.location.origin) void this.renewal.check();
         void this.#load();
@@ -312,7 +314,11 @@ export class Desk {
       case 'new_device':
         this.newDevices.add(frame);
         break;
+      case 'alarm':
+        this.session.resume();
+        break;
       case 'warnings':
+        this.session.resume();
         this.warningFrames++;
         break;
       case 'kept':
@@ -354,8 +360,7 @@ export class Desk {
       this.trouble = '';
     } catch (e) {
       this.trouble = reasonOf(e);
-      if (e instanceof Problem && e.status === 401) void this.#renew();
-      else this.#retryTimer = setTimeout(() => void this.#load(), tablesRetry);
+      this.#retryTimer = setTimeout(() => void this.#load(), tablesRetry);
     }
   }
 
@@ -369,23 +374,9 @@ export class Desk {
     await this.county.loadMesh(this.client).catch(() => undefined);
   }
 
-  /** The station no longer accepts the session: sign in again as the same person. */
-  async #renew(linkRefused = false): Promise<void> {
-    if (this.session.authenticated) {
-      const base = this.feed.base;
-      this.session.dropToken(base, linkRefused);
-      // With a device card the next connection attempt signs in by itself; after a password only the person can.
-      if (!linkRefused && !this.session.lapsed) this.#retryTimer = setTimeout(() => void this.#load(), tablesRetry);
-      return;
-    }
-    const person = this.session.person;
-    if (!person) return;
-    try {
-      await (this.page === 'kiosk' ? this.session.signInDemoKiosk() : this.session.signIn(this.client, { person: person.id }));
-      this.feed.retryNow();
-    } catch (e) {
-      this.trouble = reasonOf(e);
-    }
+  #onSessionEnded(): void {
+    this.session.linkRefused(this.feed.base);
+    if (!this.session.authenticated) void this.session.renewed(this.feed.base, false)?.catch((e: unknown) => (this.trouble = reasonOf(e)));
   }
 
   #receipt(r: Ringing, state: 'reached' | 'opened'): void {

@@ -23,19 +23,12 @@ export async function atPost<T>(session: Session, ask: (post: Client) => Promise
   throw failure;
 }
 
-/** Nothing renews the token of a station that the page is not connected to, so a card signs in again when it has expired. */
 async function askSignedIn<T>(session: Session, base: string, ask: (post: Client) => Promise<T>): Promise<T> {
+  await session.ensureToken(base);
   const post = new Client(
     () => base,
     () => session.tokenFor(base),
+    () => session.renewed(base, false),
   );
-  await session.ensureToken(base);
-  try {
-    return await ask(post);
-  } catch (e) {
-    if (!(e instanceof Problem && e.status === 401 && session.way === 'card')) throw e;
-    session.dropToken(base);
-    await session.ensureToken(base);
-    return ask(post);
-  }
+  return ask(post);
 }

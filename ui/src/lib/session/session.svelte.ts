@@ -54,11 +54,11 @@ export class Session {
   /** The station that issued the last token; empty for the page's own. */
   base = $state('');
   expires = $state('');
-  /** The session has expired, and only the person can renew it. */
+  /** A request was refused until the person gives the password again. The page still hears. */
   lapsed = $state(false);
   /** The county's rule for idleness has signed the person out. */
   locked = $state(false);
-  /** Why the stations no longer accept this device's card; empty while they do. */
+  /** Why the stations no longer let this page listen; empty while they do. */
   refused = $state('');
   login = '';
   readonly stations: StationDirectory;
@@ -155,8 +155,8 @@ export class Session {
     this.way = next.way;
     this.base = next.base;
     this.locked = false;
-    [this.token, this.station, this.expires, this.lapsed, this.refused] = [next.token, next.station, next.expires, false, ''];
-    this.#resume();
+    [this.token, this.station, this.expires, this.refused] = [next.token, next.station, next.expires, ''];
+    this.resume();
   }
 
   /** Uses a device card. ensureToken signs in at a station when a token is needed. */
@@ -227,32 +227,39 @@ export class Session {
   /** Signs in at a station if there is no token for it yet; undefined if nothing is to be awaited. */
   ensureToken(base: string): Promise<void> | undefined {
     if (this.tokenFor(base) || (this.way === 'demo' && !this.person?.roles.includes('kiosk'))) return undefined;
-    const pending = this.#pending.get(base);
-    if (pending) return pending;
-    const made = this.#prove(base).finally(() => this.#pending.delete(base));
+    return this.#proveOnce(base);
+  }
+
+  #proveOnce(base: string): Promise<void> {
+    const made = this.#pending.get(base) ?? this.#prove(base).finally(() => this.#pending.delete(base));
     this.#pending.set(base, made);
     return made;
   }
 
   /**
-   * The station no longer accepts the token for requests. An expired token still receives alarms, so after a password it
-   * is kept until the person signs in again or the station refuses the connection, too.
+   * A station has refused the connection. Other ways sign in again at the next attempt. A desk keeps its token and goes on
+   * trying: a post that has just started may not know the person yet.
    */
-  dropToken(base: string, linkRefused = false): void {
-    if (this.way === 'password') this.lapsed = true;
-    if (this.way === 'password' && !linkRefused) return;
+  linkRefused(base: string): void {
     const token = this.tokenFor(base);
-    this.#tokens = this.#tokens.filter((t) => t.token !== token);
+    if (this.way === 'password') this.refused = 'signed_out';
+    else if (this.way !== 'demo') this.#tokens = this.#tokens.filter((t) => t.token !== token);
   }
 
-  /** A station has refused the session. Resolves when the person has given the password again, or a card has tried to sign in. */
-  async renewed(base: string): Promise<void> {
-    this.dropToken(base);
-    if (this.way === 'password') await new Promise<void>((resolve) => this.#waiting.push(resolve));
-    else await this.ensureToken(base)?.catch(() => undefined);
+  /**
+   * A station has refused a request; see Client. Only a password needs the person: readings wait for him, and changes are his to
+   * repeat. The old token is kept until there is a new one, because it still hears.
+   */
+  renewed(base: string, reading: boolean): Promise<void> | undefined {
+    if (!this.person) return undefined;
+    if (this.way !== 'password') return this.#proveOnce(base);
+    this.lapsed = true;
+    return reading ? new Promise((resolve) => this.#waiting.push(resolve)) : undefined;
   }
 
-  #resume(): void {
+  /** Lets the readings that wait try again: the person has signed in, or an alarm or a warning has come, which needs no password. */
+  resume(): void {
+    this.lapsed = false;
     for (const resolve of this.#waiting.splice(0)) resolve();
   }
 
@@ -264,13 +271,11 @@ export class Session {
 
   /** Whether the session expires soon and only the person can renew it. */
   get ending(): boolean {
-    return this.way === 'password' && Date.parse(this.expires) - clock.now < endsSoon;
+    const left = Date.parse(this.expires) - clock.now;
+    return this.way === 'password' && left > 0 && left < endsSoon;
   }
 
-  /**
-   * Ends the session at the station as well, so that the token becomes invalid; if the station is unreachable, the token
-   * expires.
-   */
+  /** Ends the session at the station as well, if that is in reach, so that the token becomes invalid. */
   async end(from: { drop(path: string): Promise<unknown> }, forGood = true): Promise<void> {
     if (this.authenticated) await from.drop('/v1/session').catch(() => undefined);
     if (forGood) this.signOut();
@@ -296,7 +301,7 @@ export class Session {
   }
 
   async #prove(base: string): Promise<void> {
-    const there = clientAt(base);
+    const there = clientAt(base, this.tokenFor(base)); // with the old token, the open connection continues in the new session
     const card = this.#card;
     if (this.way === 'resident') {
       // Kept here as well: a private window forgets what it stores, and would be another phone for each token.
@@ -304,10 +309,8 @@ export class Session {
       return this.#store('resident', base, await there.post<SessionAnswer>('/v1/session', { resident: this.#secret }));
     }
     if (!card && this.person?.roles.includes('kiosk')) return this.way === 'demo' ? this.signInDemoKiosk() : this.signInKiosk();
-    if (!card) {
-      this.lapsed = true;
-      throw new Error('nothing to sign in with');
-    }
+    if (this.way === 'demo') return this.signIn(there, { person: this.person?.id ?? '' });
+    if (!card) throw new Error('nothing to sign in with');
     const entry = await there.get<Entry>('/v1/entry');
     // The signature covers a station's id: a station that claims another one's id could use it there. The page's own station
     // is trusted, because it served this page.
@@ -335,7 +338,6 @@ export class Session {
   #store(way: Way, base: string, answer: SessionAnswer): void {
     if (answer.person.id !== this.person?.id || way !== this.way) this.#tokens = [];
     this.way = way;
-    this.lapsed = false;
     this.locked = false;
     this.refused = '';
     this.#tokens = [...this.#tokens.filter((t) => t.base !== base), { base, token: answer.token, expires: answer.expires }];
@@ -343,7 +345,7 @@ export class Session {
     this.#set(answer);
     const kept: Kept = { answer, way, login: this.login, tokens: this.#tokens };
     writeJSON(tab, way === 'password' ? deskKey : this.#key, kept);
-    this.#resume();
+    this.resume();
   }
 
   #set(answer: SessionAnswer): void {

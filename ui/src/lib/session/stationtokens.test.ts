@@ -94,7 +94,7 @@ describe('an expired session', () => {
     return new Client(
       () => own,
       () => s.tokenFor(own),
-      () => s.renewed(own),
+      (reading) => s.renewed(own, reading),
     );
   }
 
@@ -115,16 +115,27 @@ describe('an expired session', () => {
     s.useCard(await cardOf('xu'));
     await s.ensureToken(own);
     await expire(s).get('/v1/people');
+    await expire(s).post('/v1/people', {});
     expect(s.lapsed).toBe(false);
   });
 
-  it('keeps its token for the live connection until that is refused, too', async () => {
+  it('tries its readings again when an alarm comes, and goes on holding those that still need the password', async () => {
     const s = new Session('dispatch', undefined, stations());
     await s.signInBy('li', 'secret');
-    s.dropToken(own);
-    expect([s.lapsed, s.tokenFor(own)]).toEqual([true, s.token]);
-    s.dropToken(own, true);
-    expect(s.tokenFor(own)).toBe('');
+    const reading = expire(s).get('/v1/people');
+    await vi.waitUntil(() => s.lapsed);
+    s.resume();
+    expect(s.lapsed).toBe(false);
+    await vi.waitUntil(() => s.lapsed);
+    await s.signInBy('li', 'secret');
+    await reading;
+  });
+
+  it('keeps a desk’s token when one post refuses the connection, and says so', async () => {
+    const s = new Session('dispatch', undefined, stations());
+    await s.signInBy('li', 'secret');
+    s.linkRefused(own);
+    expect([s.refused, s.tokenFor(own)]).toEqual(['signed_out', s.token]);
   });
 });
 

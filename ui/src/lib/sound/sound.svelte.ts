@@ -5,7 +5,7 @@ import { framed } from '../browser/framed';
 
 // The tones of alarms and messages, generated with Web Audio so that no file has to load, and the rule for repeating them.
 
-export type Tone = 'first' | 'other' | 'assigned' | 'lost' | 'announced' | 'answered' | 'sighted';
+export type Tone = 'first' | 'other' | 'assigned' | 'lost' | 'ended' | 'announced' | 'answered' | 'sighted';
 
 /** Notes of a tone: frequency in Hz, start and length in seconds. */
 const notes: Record<Tone, [number, number, number][]> = {
@@ -28,6 +28,11 @@ const notes: Record<Tone, [number, number, number][]> = {
     [440, 0, 0.25],
     [311, 0.28, 0.45],
   ],
+  ended: [
+    [587, 0, 0.3],
+    [440, 0.34, 0.3],
+    [311, 0.68, 0.7],
+  ],
   announced: [
     [1047, 0, 0.09],
     [1319, 0.11, 0.14],
@@ -44,7 +49,7 @@ const notes: Record<Tone, [number, number, number][]> = {
 };
 
 /** How often a tone repeats until it is answered, in ms; 0 for never. */
-const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, announced: 0, answered: 0, sighted: 0 };
+const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, ended: 15_000, announced: 0, answered: 0, sighted: 0 };
 
 /** Muting always ends after this time, in ms. */
 export const longestMute = 10 * 60_000;

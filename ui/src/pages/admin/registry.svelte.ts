@@ -6,6 +6,8 @@ import { newID } from '../../lib/browser/ids';
 import { markAmong, nameKey } from '../../words/people';
 import { learnRoles, roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
+import type { FactorProof } from '../../lib/session/secondfactor.svelte';
+import { touchKey } from '../../lib/session/securitykey';
 
 /** The fields of the person form. */
 export interface Draft {
@@ -169,8 +171,13 @@ export class Registry {
     );
   }
 
-  invite(id: string): Promise<Invitation> {
-    return this.client.post<Invitation>(`/v1/people/${id}/invitation`, {});
+  invite(id: string, proof: object = {}): Promise<Invitation> {
+    return this.client.change<Invitation>(`/v1/people/${id}/invitation`, proof);
+  }
+
+  /** Invites the person who is signed in, with password and code, or without a password with the security key. */
+  async inviteSelf(id: string, login: string, password?: string, factor?: FactorProof): Promise<Invitation> {
+    return this.invite(id, password === undefined ? { assertion: await touchKey(this.client, login) } : { current_password: password, ...factor });
   }
 
   /** Repeats the blocked change without the given stations, which are gone for good. */

@@ -36,17 +36,19 @@ export const enEnrol = {
   'change.leave': 'Sign {person} out',
   'change.person': 'Change person',
 
-  'session.over': 'Your session has ended.',
-  'session.over.means': 'Alarms go on sounding. To work on incidents, give your password again.',
+  'session.over': 'Give your password again.',
+  'session.over.means': 'Alarms and warnings still sound, and you can answer them. Everything else needs the password.',
+  'session.deaf': 'The watch has ended: this page hears no alarms.',
+  'session.deaf.means': 'You were signed out, the password was changed, or your access has ended.',
   'session.again': 'Sign in again',
-  'session.ending': 'Your session ends at {time}',
+  'session.ending': 'You will need your password again at {time}',
   'session.go.on': 'Go on',
 
   'page.newer': 'The station has a newer version of this page.',
   'page.renew': 'Reload',
 
   'card.refused': 'This device is let in no more.',
-  'card.refused.means': 'The county has ended it, or it was not used for too long.',
+  'card.refused.means': 'This page hears no alarms.',
   'card.anew': 'Enrol again',
 
   'kiosk.elsewhere': 'This is no kiosk',

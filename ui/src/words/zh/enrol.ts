@@ -36,17 +36,19 @@ export const zhEnrol = {
   'change.leave': '{person} 退出登录',
   'change.person': '换人',
 
-  'session.over': '登录已到期。',
-  'session.over.means': '报警照常响铃；要处理警情，请重新输入密码。',
+  'session.over': '请重新输入密码。',
+  'session.over.means': '报警和预警照常响铃，响了可以直接处理；其他事要先输入密码。',
+  'session.deaf': '值守已中断，本页收不到报警。',
+  'session.deaf.means': '这次登录已经退出、密码已改，或账号已停用。',
   'session.again': '重新登录',
-  'session.ending': '登录将于 {time} 到期',
+  'session.ending': '{time} 以后要重新输入密码',
   'session.go.on': '继续值班',
 
   'page.newer': '站点程序已更新，本页还是旧版。',
   'page.renew': '刷新',
 
   'card.refused': '本机的登记已失效。',
-  'card.refused.means': '县里已停用，或登记太久没有用过。',
+  'card.refused.means': '本页收不到报警。',
   'card.anew': '重新登记',
 
   'kiosk.elsewhere': '这里不是站点屏',

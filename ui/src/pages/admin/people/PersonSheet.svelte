@@ -175,7 +175,7 @@
   </section>
 {/if}
 {#if losing}<Confirm title={say('unrung.save')} agree={save} close={() => (losing = undefined)}><UnrungList people={losing} /></Confirm>{/if}
-{#if inviting && member}<InviteDialog {registry} {member} close={() => (inviting = false)} />{/if}
+{#if inviting && member}<InviteDialog {registry} {member} {login} close={() => (inviting = false)} />{/if}
 {#if ending && member}<EndDialog name={member.name} {ending} {work} unrung={registry.unrung(member.id, { end: scopeOf(ending) })} {end} close={() => (ending = undefined)} />{/if}
 
 <style>

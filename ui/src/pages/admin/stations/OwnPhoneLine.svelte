@@ -33,7 +33,7 @@
 {#if setting && session.way === 'card'}
   <Dialog title={say('bell.title')} {close}><BellSetup {bell} alarms={false} done={close} /></Dialog>
 {:else if setting && session.person}
-  <InviteDialog {registry} member={session.person} phone {close} />
+  <InviteDialog {registry} member={session.person} login={session.login} phone {close} />
 {/if}
 
 <style>

@@ -1,0 +1,49 @@
+package session
+
+import (
+	"slices"
+	"time"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// A watch never goes deaf. However old its session is, a page hears for as long as its person, role and device stand, and while
+// an alarm or a warning is open it reads and answers.
+
+// MayListen returns the problem of a session that is too old for a new live connection, or nil. Open ones never end by age.
+func (s *Store) MayListen(w *Principal, now time.Time) *api.Problem {
+	if now.Before(w.Expires) || s.keepsWatch(w) {
+		return nil
+	}
+	return expired(w, now)
+}
+
+// Needed reports whether w keeps a watch, and an alarm, a call for support or a warning that concerns it is open.
+func (s *Store) Needed(w *Principal, warned func(alerts.Subject) bool) bool {
+	rules := s.station.Rules()
+	rings := func(i *alerts.Incident) bool {
+		open := i.AlarmOpen() || len(i.Support) > 0 && !i.SupportOver()
+		return open && rules.ClassOf(w.Subject, i) != ""
+	}
+	return s.keepsWatch(w) && (slices.ContainsFunc(s.station.Open(), rings) || warned(w.Subject))
+}
+
+// keepsWatch is false for those who read everybody's incidents and are rung for none: a forgotten token of theirs must not go
+// on reading.
+func (s *Store) keepsWatch(w *Principal) bool {
+	return !w.Has(alerts.Admin, alerts.Auditor, alerts.FollowUpCaller) || canBeOnDuty(s.station.Rules(), w.Subject)
+}
+
+// canBeOnDuty reports whether somebody dispatches, or is called by warnings or alarms.
+func canBeOnDuty(r *alerts.Rules, who alerts.Subject) bool {
+	if who.Dispatches() || who.Has(alerts.VillageCadre, alerts.GridLeader) {
+		return true
+	}
+	for _, c := range r.Categories {
+		if who.Has(c.Wakes...) {
+			return true
+		}
+	}
+	return false
+}
