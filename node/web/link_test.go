@@ -193,14 +193,14 @@ func TestCloseCodes(t *testing.T) {
 		if a := v.ask("xinzhuang", request{method: "GET", path: "/v1/session", token: token}); a.problem(t).Code != "signed_out" {
 			t.Errorf("got %s", a.body)
 		}
-		// The session has expired.
+		// Age closes nothing.
 		old := v.dial("xinzhuang", http.Header{"Authorization": {"Bearer " + v.shortLived("volunteer", time.Minute)}})
 		old.say(`{"type":"hello","device":"d2"}`)
 		old.count(t, "welcome", 1)
 		time.Sleep(time.Minute + 2*time.Second)
-		if c := old.closedWith(t); c != 4001 {
-			t.Errorf("expired: %d", c)
-		}
+		old.say(`{"type":"ping"}`)
+		old.count(t, "pong", 1)
+		old.hangUp()
 		// The person has left the directory.
 		left := v.connect("xinzhuang", "volunteer", "d3")
 		v.mu.Lock()

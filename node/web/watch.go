@@ -21,7 +21,7 @@ var watchTags = []string{"incidents", "warnings", "duty", "session"}
 // watchExceptions are the operations of which their tag says the wrong thing.
 var watchExceptions = map[string]bool{
 	"list-people": true, "look-up-people": true, "search-people": true, "get-mesh": true, "get-way": true, mapFileID: true,
-	"get-announcement": true, "get-phrase": true, "get-bell": true,
+	"get-announcement": true, "get-phrase": true, "get-bell": true, "warning-roll-xlsx": true,
 
 	"list-erasures": false, "erase-texts": false, "plan-roster": false, "post-notice": false, "withdraw-item": false,
 }

@@ -193,7 +193,7 @@ inSmallCounty((seats) => {
     await sounds(tian, 'first');
     await button(ringing(tian), '收到').click();
     await button(desk, /洪水红色预警.*没叫应/).click();
-    await desk.getByRole('main', { name: '叫应名单' }).getByText('还有 1 个村没叫应').waitFor();
+    await desk.getByRole('main', { name: '叫应名单' }).getByText('1 个村已收到', { exact: true }).waitFor();
     assert.equal(await asksPassword.count(), 0);
     await shot(desk, 'aged-roll');
     await qi.post(`/v1/warnings/${sent.id}/steps`, { step: 'end', version: sent.version });
@@ -202,7 +202,7 @@ inSmallCounty((seats) => {
     await desk.reload();
     await onDuty(desk);
     await raise(kiosk, 'fire');
-    await desk.getByRole('region', { name: '警情队列' }).getByText('着火了').first().click();
+    await button(desk, '1 件警情等着处理').click();
     await button(desk, /^签收/).click();
     await desk.getByText('已签收').first().waitFor();
     await button(tian.getByRole('alertdialog', { name: /着火了/ }), /^我去/).click();
