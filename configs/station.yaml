@@ -102,7 +102,7 @@ rules: ""
 # by address. They must reach this station over https.
 # trusted_proxies: [10.0.0.5, 10.0.1.0/28]
 
-# Where a post or centre also sends its log of access; /manual/access-log explains it.
+# Where a post or centre also sends its log of access; /manual/watching explains it.
 # syslog:
 #   # tls://HOST:PORT, or tcp://HOST:PORT without encryption.
 #   to: tls://logs.yongqing.example:6514

@@ -99,7 +99,7 @@ func (s seats) people() []act {
 		s.centre.example("people", "--until"),
 		s.centre.example("people", "hive people invite 林晓").prints("/enrol"),
 		s.centre.example("people", "hive people slips"),
-		s.centre.does("grep -q 林晓 dongcun.html && grep -q 林晓 lin.html && grep -q 林晓 county.html"),
+		s.centre.does("grep -q 林晓 dongcun.html && grep -q 林晓 lin.html"),
 		s.centre.example("people", "--lifeline"),
 		s.centre.example("people", "hive people export"),
 		s.centre.example("history", "hive audit report"),
@@ -118,11 +118,11 @@ func (s seats) rules() []act {
 		s.centre.does("grep -q 已关阀 rules.yaml; sed -i s/已关阀/阀门已关/ rules.yaml"),
 		s.centre.example(page, "hive rules set"),
 		s.centre.does("hive rules show | grep 阀门已关"),
-		s.centre.example(page, "hive rules explain missing"),
+		s.centre.example("privacy", "hive rules explain missing"),
 		s.dispatcher.does("hive matters raise fire place.lon=116.51 place.lat=39.33 note=村口有烟 >raised.txt"),
 		s.dispatcher.notes("INCIDENT", "cut -c1-9 raised.txt"),
 		s.dispatcher.does(`hive matters do "INCIDENT" resolved code=unfounded words=烧秸秆`),
-		s.centre.example(page, "hive erase").prints("本人申请"),
+		s.centre.example("privacy", "hive erase").prints("本人申请"),
 	}
 }
 

@@ -87,6 +87,7 @@ var limitSources = map[string]string{
 	"a password":                                                  "node/access MinPassword MaxPassword",
 	"wrong passwords for one login from one address":              "node/web passwordRate",
 	"wrong codes of one person at a post":                         "node/web otpRate",
+	"sign-outs of one person that a post passes on":               "node/web signOutRate",
 	"a county's minutes of idleness":                              "alerts minIdleMinutes maxIdleMinutes",
 	"open invitations at a station":                               "node/access maxInvitations",
 	"unused slips at a station":                                   "node/access maxSlips",

@@ -14,6 +14,7 @@ import (
 
 const (
 	// usedTopic tells the other posts and centres of a code that was taken, by a hash that reveals neither code nor secret.
+	// While posts are cut off from each other, a code can be used once on each side.
 	usedTopic = "code-used"
 	// usedLife is how long a used code is remembered: well beyond the 90 seconds in which it is right.
 	usedLife = 10 * time.Minute
