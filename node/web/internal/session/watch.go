@@ -30,8 +30,11 @@ func (s *Store) Needed(w *Principal, warned func(alerts.Subject) bool) bool {
 }
 
 // keepsWatch is false for those who read everybody's incidents and are rung for none: a forgotten token of theirs must not go
-// on reading.
+// on reading. Nor must a desk's token of an older program, which a new password would not end.
 func (s *Store) keepsWatch(w *Principal) bool {
+	if w.Method.AtDesk() && !w.ownDevice() {
+		return false
+	}
 	return !w.Has(alerts.Admin, alerts.Auditor, alerts.FollowUpCaller) || canBeOnDuty(s.station.Rules(), w.Subject)
 }
 
