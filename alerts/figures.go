@@ -146,6 +146,7 @@ type Report struct {
 	Groupings  []Grouping   `json:"groupings"`
 	Coverage   []Cover      `json:"coverage"`
 	Few        []Few        `json:"few" doc:"sealed categories, if the reader has no access to them; not included in other figures"`
+	Sealed     int          `json:"sealed_at_least,omitempty" doc:"sealed incidents that the other figures leave out, rounded down to a multiple of five; absent: fewer than five, perhaps none"`
 	Limited    bool         `json:"limited,omitempty" doc:"the reader is limited to areas, and only those are counted"`
 
 	Reached      []StationID          `json:"reached,omitempty" doc:"the stations where an alarm reached a device, sorted"`
@@ -183,7 +184,7 @@ func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) R
 		}
 	}
 	if span.HidesSealed() {
-		out.Few = FewOf(sealed, span, hidden)
+		out.Few, out.Sealed = FewOf(sealed, span, hidden), SealedAtLeast(hidden)
 	}
 	out.All = r.figuresOf(counted)
 	for _, by := range Dimensions {
@@ -228,6 +229,15 @@ func FewOf(sealed []string, span Span, counts map[string]int) []Few {
 		out = append(out, f)
 	}
 	return out
+}
+
+// SealedAtLeast returns the one figure for sealed incidents from their counts by category. It is rounded down as on the public
+// board: from exact ones, the county's 6 less a township's 5 would leave one victim.
+func SealedAtLeast(counts map[string]int) (n int) {
+	for _, one := range counts {
+		n += one
+	}
+	return n - n%FewSealed
 }
 
 // CoverageOf counts stations by township, sorted by name. A station that took part but is not listed is counted under

@@ -131,7 +131,7 @@ func TestWhatIsCounted(t *testing.T) {
 	}
 	march.Sealed = false
 	list = append(list, row("domestic", nil))
-	if again := r.Count(list, march, stations); again.All.Incidents != 4 || again.Few[0].Incidents == nil || *again.Few[0].Incidents != 5 {
+	if again := r.Count(list, march, stations); again.All.Incidents != 4 || again.Few[0].Incidents == nil || *again.Few[0].Incidents != 5 || again.Sealed != 5 {
 		t.Errorf("%+v", again.Few)
 	}
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/url"
 	"os"
@@ -68,6 +69,43 @@ func TestTheMonthCountsEveryVerdict(t *testing.T) {
 		other := m.hire(post, "曹督察", alerts.Grant{Role: alerts.Auditor, Area: "曹家务乡"})
 		if text := reads(other, "/v1/reports/month.csv", "事项合计,件,0,", "北曹家务村", "只统计制表人辖区"); strings.Contains(text, "辛屯村") {
 			t.Errorf("the report goes beyond its reader's area:\n%s", text)
+		}
+	})
+}
+
+// A dispatcher's file had the row 性侵害,1 beside a table in which only one village had incidents.
+func TestTheMonthThatIsHandedOnDoesNotChangeWithOneVictim(t *testing.T) {
+	withHistory(t, []string{post, xinzhuang}, nil, func(m *mesh) {
+		t := m.t
+		report := func() (all string) {
+			m.eventually(20*time.Second, "recorded", m.agreed)
+			for _, path := range []string{"month.csv", "month.csv?township=" + url.QueryEscape("韩村镇"), "villages", "figures.csv?sealed=without"} {
+				status, text := m.ask(post, "disp-li", "/v1/reports/"+path)
+				if status != http.StatusOK {
+					t.Fatalf("%s: %d %s", path, status, text)
+				}
+				all += text
+			}
+			return all
+		}
+		m.raise(xinzhuang, scene("dispute", "xinzhuang", "quarrel"))
+		before := report()
+		if !strings.Contains(before, "本月保密警情：少于 5 件") {
+			t.Errorf("without a sealed incident:\n%s", before)
+		}
+		for n := 1; n <= 6; n++ {
+			category := []string{"sexual_assault", "domestic_violence"}[n%2]
+			m.must(http.StatusAccepted, post, "/v1/alerts", m.signIn(post, map[string]any{"person": "disp-li"}), scene(category, "xinzhuang", fmt.Sprint(n)))
+			want := before
+			if n >= alerts.FewSealed {
+				want = strings.ReplaceAll(before, "少于 5 件", "5 至 9 件")
+			}
+			if diff := cmp.Diff(want, report()); diff != "" {
+				t.Fatalf("with %d sealed incidents:\n%s", n, diff)
+			}
+		}
+		if _, own := m.ask(post, "disp-li", "/v1/reports/figures.csv"); !strings.Contains(own, "性侵害,sexual_assault,3,") {
+			t.Errorf("the dispatcher's own figures lack them:\n%s", own)
 		}
 	})
 }

@@ -157,7 +157,8 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 		if err != nil {
 			return out, err
 		}
-		out.Few, all.condition = alerts.FewOf(t.Rules.SealedCategories(), span, counts), all.without(hidden)
+		out.Few, out.Sealed = alerts.FewOf(t.Rules.SealedCategories(), span, counts), alerts.SealedAtLeast(counts)
+		all.condition = all.without(hidden)
 	}
 	if out.Drills, err = all.count("drill = 1"); err != nil {
 		return out, err

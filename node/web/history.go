@@ -101,6 +101,7 @@ type SpanInput struct {
 	Station  alerts.StationID `query:"station" maxLength:"64" doc:"the station where it was raised"`
 	Village  string           `query:"village" maxLength:"121" doc:"its name, or its township's, a space and its own, as figures name villages that share a name"`
 	Township string           `query:"township" maxLength:"60"`
+	Sealed   string           `query:"sealed" enum:"without" doc:"leave out sealed incidents, also those that you may see, as the monthly report does"`
 }
 
 // span checks the selection and the asker's rights.
@@ -114,7 +115,7 @@ func (s *historyServer) span(c *call, in *SpanInput) (alerts.Span, error) {
 	}
 	span := alerts.Span{
 		Cell: in.Cell, Category: in.Category, Grade: alerts.Grade(in.Grade), Level: alerts.Level(in.Level), Station: in.Station, Village: in.Village,
-		Township: in.Township, Sealed: rules.MayCountSealed(c.who.Subject), Scope: rules.ScopeOf(c.who.Subject),
+		Township: in.Township, Sealed: in.Sealed == "" && rules.MayCountSealed(c.who.Subject), Scope: rules.ScopeOf(c.who.Subject),
 	}
 	var err error
 	if span.From, err = ParseDayOrTime(in.From, 0); err != nil {

@@ -71,9 +71,10 @@ func (s *historyServer) monthFile(ending, of string, write func(io.Writer, ...sh
 	}
 }
 
-// month checks the question and the asker's rights, and returns the report with its villages but without its figures.
+// month checks the question and the asker's rights, and returns the report with its villages but without its figures. It is
+// made to be handed on, so it has no sealed incidents, whoever asks.
 func (s *historyServer) month(ctx context.Context, c *call, in *monthInput) (*monthly.Report, error) {
-	span, err := s.span(c, &SpanInput{Township: in.Township})
+	span, err := s.span(c, &SpanInput{Township: in.Township, Sealed: "without"})
 	if err != nil {
 		return nil, err
 	}

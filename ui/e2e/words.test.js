@@ -133,9 +133,9 @@ inSmallCounty((seats) => {
     await raise('domestic_violence', 'hancun');
 
     const auditor = await history('auditor-jin');
-    await listsMatch(auditor, ['7 件事里', '1 件已办结', '4 件还在办', '1 件不予受理', '1 件已撤销', '另有 1 件重复上报']);
+    await listsMatch(auditor, ['6 件事里', '1 件已办结', '3 件还在办', '1 件不予受理', '1 件已撤销', '另有 1 件重复上报']);
     await auditor.getByRole('listitem').filter({ hasText: '上报到有人应答' }).getByText(/^另有 \d 件没有应答记录$/).waitFor();
-    assert.equal(await auditor.getByText('保密警情').count(), 0);
+    await auditor.getByText('本月保密警情：少于 5 件').waitFor();
     await auditor.getByRole('row', { name: /^辛屯村/ }).getByRole('button', { name: '3', exact: true }).click();
     await auditor.getByRole('status').getByText('3 件', { exact: true }).waitFor();
     await auditor.getByRole('button', { name: '返回月报' }).click();
@@ -148,7 +148,7 @@ inSmallCounty((seats) => {
     for (const size of [wide, narrow]) {
       await auditor.setViewportSize(size.viewport);
       await auditor.getByRole('button', { name: '月报', exact: true }).click();
-      await auditor.getByRole('button', { name: '7 件事里' }).waitFor();
+      await auditor.getByRole('button', { name: '6 件事里' }).waitFor();
       await shot(auditor, 'words-month');
       await auditor.getByRole('button', { name: '统计', exact: true }).click();
       await auditor.getByRole('row', { name: /^辛屯村 3/ }).getByRole('button', { name: '2', exact: true }).click();
@@ -171,7 +171,7 @@ inSmallCounty((seats) => {
 
     const admin = await history('admin-yu');
     adminsPage = admin;
-    await admin.getByText('保密警情中您无权查看的，不在这些数字和清单里').waitFor();
+    await admin.getByText('保密警情不在这些数字和清单里').waitFor();
     await listsMatch(admin, ['6 件事里', '3 件还在办']);
 
     const { id } = await seats.county.as('disp-zhao');

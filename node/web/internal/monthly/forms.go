@@ -36,9 +36,11 @@ func (r *Report) form(name string, widths ...int) sheet.Form {
 	if r.Span.Scope != nil {
 		f.Notes = append(f.Notes, r.say("只统计制表人辖区内的事项和村街。", "Only the area of whoever made this report is counted."))
 	}
-	if r.Span.HidesSealed() {
-		f.Notes = append(f.Notes, r.say("制表人无权查看的保密警情未计入。", "Sealed incidents that its maker may not read are not counted."))
+	sealed := fmt.Sprintf(r.say("少于 %d 件", "fewer than %d"), alerts.FewSealed)
+	if n := r.Now.Sealed; n > 0 {
+		sealed = fmt.Sprintf(r.say("%d 至 %d 件", "%d to %d"), n, n+alerts.FewSealed-1)
 	}
+	f.Notes = append(f.Notes, fmt.Sprintf(r.say("保密警情不计入任何数字。本月保密警情：%s。", "Sealed incidents are in none of the figures. This month had %s."), sealed))
 	if r.Partial {
 		f.Notes = append(f.Notes, r.say("本站没有部分片区的记录，那里的事项未计入。完整的月报请在县中心导出。", "This station lacks the records of some cells. Export the complete report at the county centre."))
 	}

@@ -1,8 +1,8 @@
 // Package monthly makes the report that a township or the county hands upward: the month's figures, and how far each village
 // is set up. It never names, counts by or ranks a person.
 //
-// The rule not to break: every figure comes from history's reports for the reader's own span, so that the file says what the
-// screen says, and no more than the reader may know.
+// The rule not to break: every figure comes from history's reports for the reader's own span without sealed incidents, so
+// that the file says what the screen says, and no more than whoever gets it may know.
 package monthly
 
 import (

@@ -7412,6 +7412,10 @@ export interface Report {
    */
   reached?: string[];
   /**
+   * sealed incidents that the other figures leave out, rounded down to a multiple of five; absent: fewer than five, perhaps none
+   */
+  sealed_at_least?: number;
+  /**
    * names of the groups by station, also of stations that are gone
    */
   station_names?: {

@@ -13,6 +13,8 @@
   const all = $derived(now.all);
   const others = $derived((['open', 'void', 'cancelled'] as const).filter((figure) => all[figure]));
   const village = $derived(listed(sheet, 'resolved', inVillage(now), { level: 'village' }, say('level.village')));
+  /** The station rounds their number down to a multiple of five. */
+  const sealed = $derived(now.sealed_at_least ? say('month.sealed.from', { from: now.sealed_at_least, to: now.sealed_at_least + 4 }) : say('history.few.under'));
   const more = $derived(grown(now, before));
 </script>
 
@@ -33,7 +35,7 @@
   <p class="quiet">
     {#if now.duplicates}<Count of={listed(sheet, 'duplicates', now.duplicates)} text={say('month.duplicates', { n: now.duplicates })} {open} />{say('month.stop')}{/if}
     {#if now.limited}{say('history.limited')}{/if}
-    {#if now.few.length}{say('month.sealed')}{/if}
+    {say('month.sealed', { count: sealed })}
   </p>
 </div>
 

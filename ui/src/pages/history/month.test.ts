@@ -98,5 +98,5 @@ it('offers villages of the same name apart', () => {
 });
 
 it('lists the drills that the figures leave out', () => {
-  expect(listPath(listed(asked('2026-11', ''), 'drills', 1))).toBe('/v1/history?from=2026-11-01&to=2026-11-30&drill=only&limit=500');
+  expect(listPath(listed(asked('2026-11', ''), 'drills', 1))).toBe('/v1/history?from=2026-11-01&to=2026-11-30&drill=only&sealed=without&limit=500');
 });

@@ -15,9 +15,9 @@ export function stepped(month: string, step: 1 | -1): string {
   return monthOf(plusDays(firstOf(month), step > 0 ? 32 : -1));
 }
 
-/** The query for a month's figures. */
+/** The query for a month's figures. The sheet is handed on, so it has no sealed incidents, whoever prints it. */
 export function asked(month: string, township: string): Asked {
-  return { ...nothing, township, from: `${month}-01`, to: dayOf(plusDays(firstOf(stepped(month, 1)), -1)) };
+  return { ...nothing, township, from: `${month}-01`, to: dayOf(plusDays(firstOf(stepped(month, 1)), -1)), sealed: 'without' };
 }
 
 /** Up to this day of a month, the report opens on the month before. */

@@ -11,6 +11,7 @@ export interface Asked {
   village: string;
   station: string;
   drill: 'without' | 'with' | 'only';
+  sealed?: 'without';
 }
 
 export const nothing: Asked = {
@@ -18,7 +19,7 @@ export const nothing: Asked = {
 };
 
 /** The filters that figures support. */
-const ofFigures: readonly (keyof Asked)[] = ['from', 'to', 'category', 'grade', 'level', 'township', 'village', 'station'];
+const ofFigures: readonly (keyof Asked)[] = ['from', 'to', 'category', 'grade', 'level', 'township', 'village', 'station', 'sealed'];
 
 /** The filters without those that only a search has. */
 export const spanOf = (asked: Asked): Asked => ({ ...asked, q: '', status: '', drill: 'without' });
