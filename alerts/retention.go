@@ -106,8 +106,11 @@ func (h Holders) fewer(other Holders) bool {
 }
 
 // YearsKept returns for how many years the texts of an archived incident are kept. A category that the rules no longer have counts
-// as one that says nothing.
+// as one that says nothing. A notice is not kept: once it has ended nobody can find it, and so nobody could have it erased.
 func (r *Rules) YearsKept(category string) int {
+	if category == NoticeCategory {
+		return 0
+	}
 	if c := r.Categories[category]; c.Keep > 0 {
 		return c.Keep
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"bytes"
 	"fmt"
 	"net/http"
 	"strings"
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/configs"
 )
 
 var villagePage = "/v1/bulletins/" + xinzhuang
@@ -52,6 +54,7 @@ func TestANoticeReachesItsVillageAndNoDesk(t *testing.T) {
 		water := noticeFor(time.Hour, "明天停水")
 		m.must(http.StatusForbidden, post, villagePage+"/notices", stranger, water)
 		m.must(http.StatusUnprocessableEntity, post, villagePage+"/notices", atPost, noticeFor(-time.Minute, "晚了"))
+		m.must(http.StatusUnprocessableEntity, post, villagePage+"/notices", atPost, noticeFor(time.Hour, "\u3164"))
 		m.must(http.StatusForbidden, xinzhuang, "/v1/bulletins/"+post+"/notices", atBox, water)
 		id := m.must(http.StatusAccepted, post, villagePage+"/notices", atPost, water)["incident"].(string)
 		m.must(http.StatusAccepted, post, villagePage+"/notices", atPost, water)
@@ -89,6 +92,63 @@ func TestANoticeReachesItsVillageAndNoDesk(t *testing.T) {
 			time.Sleep(time.Second)
 		}
 		m.must(http.StatusConflict, post, villagePage+"/notices", desk, noticeFor(time.Hour, "多一条"))
+	})
+}
+
+// No search, list or number leads an admin to a notice, so one that named somebody stayed on the disks for five years.
+func TestTheWordsOfAnEndedNoticeLeaveTheDisks(t *testing.T) {
+	const withdrawn, ended, standing = "任秀英欠费", "王二狗领钱", "月底修路"
+	stations := []string{post, xinzhuang, caojiawu}
+	inSmallCounty(t, threeVoters, func(m *mesh) {
+		cadre := m.signIn(xinzhuang, map[string]any{"person": "cadre-tian"})
+		posted := map[string]string{}
+		for words, d := range map[string]time.Duration{withdrawn: 24 * time.Hour, ended: 20 * time.Minute, standing: 24 * time.Hour} {
+			posted[words] = m.must(http.StatusAccepted, xinzhuang, villagePage+"/notices", cadre, noticeFor(d, words))["incident"].(string)
+			m.keptBy(words, stations...)
+		}
+		m.stop(caojiawu)
+		m.must(http.StatusAccepted, xinzhuang, villagePage+"/items/"+posted[withdrawn]+"/withdrawal", cadre, map[string]any{})
+		m.keptBy(withdrawn, caojiawu)
+		m.start(caojiawu)
+		m.keptBy(withdrawn)
+		m.keptBy(ended, stations...)
+		time.Sleep(70 * time.Minute) // stations sweep every hour
+		m.keptBy(ended)
+		m.keptBy(standing, stations...)
+		for _, at := range stations {
+			if texts, _ := m.nodes[at].attachments.Missing(); texts > 0 {
+				m.t.Errorf("%s misses %d texts", at, texts)
+			}
+		}
+	})
+}
+
+// An older station would take the deleted words for lost ones. What was archived meanwhile goes after the upgrade.
+func TestANoticeThatAnOlderProgramKeptIsDeletedLater(t *testing.T) {
+	const words = "任秀英欠费"
+	inVirtualTime(t, func(t *testing.T) {
+		m := newMesh(t)
+		m.foundOn(LinksMixed, Tables{County: configs.County, Rules: bytes.Replace(configs.Rules, []byte("\narchive: 720h"), []byte("\narchive: 1h"), 1)})
+		defer m.end()
+		m.makeOlder(older{post: 15})
+		m.startCounty(postAlone)
+		desk := m.signIn(post, map[string]any{"person": "disp-li"})
+		id := m.must(http.StatusAccepted, post, villagePage+"/notices", desk, noticeFor(time.Hour, words))["incident"].(string)
+		time.Sleep(time.Minute)
+		m.must(http.StatusAccepted, post, villagePage+"/items/"+id+"/withdrawal", desk, map[string]any{})
+		time.Sleep(time.Minute)
+		m.keptBy(words, post)
+		left := must(m.nodes[post].peer.Attachments().Of(id))
+		time.Sleep(70 * time.Minute)
+		m.keptBy(words)
+
+		for _, d := range left { // as an older program left it
+			must(m.nodes[post].peer.Attachments().Put(id, d.Document))
+		}
+		m.stop(post)
+		m.start(post)
+		time.Sleep(70 * time.Minute)
+		m.keptBy(words)
 	})
 }
 

@@ -28,11 +28,23 @@ func nameOf(h alerts.Hash, w *alerts.Attachment) alerts.Hash {
 
 // expired reports whether an attachment or photo of an incident that is shown here is to be deleted wherever it is.
 func (a *Store) expired(i *alerts.Incident, name alerts.Hash) bool {
-	if a.peer.Directory().IsErased(i.ID, name) {
+	if a.peer.Directory().IsErased(i.ID, name) || a.noticeOver(i) {
 		return true
 	}
 	archived, is := i.Latest[alerts.FieldArchive]
 	return is && i.Status == alerts.StatusArchived && a.yearsOver(i.Raised.Category, archived.At)
+}
+
+// noticeOver reports whether i is a notice that was withdrawn or has ended. A withdrawal counts once it is recorded, since it may
+// yet be refused. Stations before FormatFacts would go on asking for its words.
+func (a *Store) noticeOver(i *alerts.Incident) bool {
+	if !i.IsNotice() || recordedLines(i) < len(i.Log) || !a.county.Understands(alerts.FormatFacts) {
+		return false
+	}
+	if p, stands := a.county.Rules().PostingOf(i); stands {
+		return a.yearsOver(alerts.NoticeCategory, p.Ends)
+	}
+	return i.HasLine(func(l *alerts.Line) bool { return l.Event.Kind == alerts.KindPublished && l.Verdict.Accepted() })
 }
 
 // yearsOver reports whether the texts of an incident that was archived at that time have been kept long enough.
@@ -94,7 +106,19 @@ func (a *Store) Sweep() {
 		}
 	}
 	for _, in := range archived {
-		a.sweepArchivedIncident(in)
+		by, _ := a.view.Archived(in)
+		young := a.peer.Now().Before(by.At.AddDate(1, 0, 0)) // a year is the shortest time that rules can give
+		if !young || a.peer.Directory().HasErased(in) {
+			a.sweepArchivedIncident(in)
+		}
+	}
+}
+
+// sweepArchive reads every archived incident that has attachments here, however young. It finds the notices that were archived
+// while this station was off or ran an older program, so once after a start is enough.
+func (a *Store) sweepArchive() {
+	for _, of := range a.texts.Attachments().Incidents() {
+		a.sweepArchivedIncident(alerts.IncidentID(of))
 	}
 }
 
@@ -141,8 +165,8 @@ func (a *Store) unneeded(h alerts.Hash, w *storedAttachment) bool {
 func (a *Store) sweepArchivedIncident(in alerts.IncidentID) {
 	by, archived := a.view.Archived(in)
 	orders := a.peer.Directory()
-	if !archived || !orders.HasErased(in) && a.peer.Now().Before(by.At.AddDate(1, 0, 0)) {
-		return // a year is the shortest time that rules can give
+	if !archived {
+		return
 	}
 	list, err := a.texts.Attachments().Of(string(in))
 	if err != nil {
@@ -160,7 +184,8 @@ func (a *Store) sweepArchivedIncident(in alerts.IncidentID) {
 		if deleting || wire.Tolerant.Unmarshal(d.Document, &w) != nil {
 			continue
 		}
-		if orders.IsErased(in, nameOf(h, &w)) || a.yearsOver(w.Category, by.At) && overAsCorrected() {
+		over := w.Category == alerts.NoticeCategory || a.yearsOver(w.Category, by.At) && overAsCorrected()
+		if over || orders.IsErased(in, nameOf(h, &w)) {
 			a.load(h, d.Document, d.Since, true)
 			a.remove(h)
 			deleted++

@@ -112,7 +112,9 @@ func New(cfg Config) *Store {
 		ordersSeen: map[alerts.Hash]bool{}, early: map[alerts.Hash]sentAttachment{}, keepWake: make(chan struct{}, 1), keepDone: make(chan struct{}),
 	}
 	a.photos = newPhotos(a)
+	sweepArchive := sync.OnceFunc(a.sweepArchive)
 	a.tasks.cleanup = func() {
+		sweepArchive()
 		a.Sweep()
 		a.SweepEvicted()
 	}
