@@ -103,6 +103,8 @@ rules: ""
 # trusted_proxies: [10.0.0.5, 10.0.1.0/28]
 
 # Where a post or centre also sends its log of access; /manual/access-log explains it.
+# Each message follows its length (RFC 6587), so the collector needs rsyslog's imtcp or syslog-ng's source syslog().
+# syslog-ng's network() joins the messages into one, and the station cannot tell.
 # syslog:
 #   # tls://HOST:PORT, or tcp://HOST:PORT without encryption.
 #   to: tls://logs.yongqing.example:6514

@@ -107,7 +107,8 @@ func (g *Log) message(l accessline.Line) string {
 }
 
 // send delivers frames over a connection of their own. Syslog confirms nothing, and a write succeeds on a dead link. But a
-// collector that closes its side after ours, and not before, has read to the end.
+// collector that closes its side after ours, and not before, has read to the end. Whether it told the frames apart cannot be
+// known: syslog-ng's source network() does not, its source syslog() does.
 func (g *Log) send(ctx context.Context, frames []byte) error {
 	ctx, cancel := context.WithTimeout(ctx, syslogTimeout)
 	defer cancel()
