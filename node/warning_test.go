@@ -49,12 +49,18 @@ func TestWhoMayDoWhatWithAWarning(t *testing.T) {
 			warningAs[any](m, 403, post, token, "", draft)
 		}
 		warningAs[any](m, 403, xinzhuang, as(xinzhuang, "disp-li"), "", draft)
-		wrong := draft
-		wrong.Terms.Issuer = " "
-		if p := warningAs[map[string]any](m, 422, post, desk, "", wrong); !strings.Contains(string(must(json.Marshal(p))), "发布单位") {
-			t.Errorf("the refusal is %v", p)
+		for _, blank := range []string{" ", "\u200B", "\u3164"} {
+			noIssuer, noAdvice := draft, draft
+			noIssuer.Terms.Issuer, noAdvice.Terms.Advice = blank, blank
+			for want, wrong := range map[string]api.WarningDraft{"发布单位": noIssuer, "做什么": noAdvice} {
+				if p := warningAs[map[string]any](m, 422, post, desk, "", wrong); !strings.Contains(string(must(json.Marshal(p))), want) {
+					t.Errorf("the refusal of %q is %v", blank, p)
+				}
+			}
 		}
-		id := "/" + warningAs[api.WarningView](m, 201, post, desk, "", draft).ID
+		pasted := draft
+		pasted.Terms.Advice = "\u202E" + draft.Terms.Advice + "\x1a\x1b"
+		id := "/" + warningAs[api.WarningView](m, 201, post, desk, "", pasted).ID
 		warningAs[any](m, 201, post, desk, "", draft)
 		m.eventually(5*time.Second, "pages are told", func() bool { return screen.frame("warnings") != nil })
 

@@ -84,20 +84,14 @@ func parse(text string, separator rune, most int) (rows []rawRow, err error) {
 	return rows, nil
 }
 
-// invisible are characters that are copied along from pages and chats: zero-width ones and marks of writing direction.
-const invisible = "\u200B\u2060\uFEFF\u200E\u200F\u202A\u202B\u202C\u202D\u202E"
-
 // clean removes invisible characters, and the apostrophe or ="…" by which a spreadsheet was told that a cell is text.
 func clean(cell string) string {
 	cell = strings.Map(func(c rune) rune {
-		switch {
-		case unicode.IsSpace(c):
+		if unicode.IsSpace(c) {
 			return ' '
-		case strings.ContainsRune(invisible, c), unicode.IsControl(c):
-			return -1
 		}
 		return c
-	}, cell)
+	}, textfile.Clean(cell))
 	cell = strings.TrimSpace(norm.NFC.String(cell))
 	if inner, ok := strings.CutPrefix(cell, `="`); ok && strings.HasSuffix(inner, `"`) {
 		return strings.TrimSpace(strings.TrimSuffix(inner, `"`))

@@ -189,7 +189,7 @@ func parseAction(raw []byte) (*action, error) {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", string(d.Kind)+": "+strings.TrimPrefix(err.Error(), "json: "),
 			"send only the fields of this kind").At("body")
 	}
-	blankToEmpty(body)
+	cleanTexts(body)
 	d.body = body
 	return &d, nil
 }

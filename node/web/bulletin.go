@@ -127,7 +127,6 @@ func (s *bulletinServer) post(ctx context.Context, c *call, in *noticeInput) (*s
 	if !known || !s.mayPost(who, st) {
 		return nil, &alerts.Denied{Reason: "notices are posted by a village's cadres and grid leaders, at its own station or at a post of its cell, and by the desk of its area"}
 	}
-	blankToEmpty(&in.Body)
 	id, village := "notice/"+cmp.Or(in.Body.ID, uuid.NewString()), s.village(st)
 	text := &alerts.Published{Words: strings.TrimSpace(in.Body.Words), Until: new(in.Body.Until.UTC().Truncate(time.Millisecond))}
 	if err := s.checkNotice(text, village, s.incidents.HasRaised(who.Person, id)); err != nil {

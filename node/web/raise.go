@@ -52,7 +52,6 @@ type raiseInput struct {
 
 func (s *raiseServer) raise(ctx context.Context, c *call, in *raiseInput) (_ *submittedOutput, err error) {
 	b := &in.Body
-	blankToEmpty(b)
 	category, _ := alerts.RaisedAs(s.county.Rules(), b.Category, b.Answers)
 	refund, err := s.limitReport(c, b.ID, category)
 	if err != nil {

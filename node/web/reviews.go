@@ -136,7 +136,6 @@ func (s *reviewServer) ask(ctx context.Context, c *call, in *askReopenInput) (*a
 		return nil, unknownIncident()
 	}
 	body := &alerts.ReopenAsked{Reason: in.Body.Reason}
-	blankToEmpty(body)
 	t, err := s.submitter.Do(ctx, c.who.Subject, i.ID, in.Body.ID, nil, body)
 	if err != nil {
 		return nil, err

@@ -136,7 +136,9 @@ func jsonFormat() huma.Format {
 			if err := strict.Check(data); err != nil {
 				return err
 			}
-			return json.Unmarshal(data, v)
+			err := json.Unmarshal(data, v)
+			cleanTexts(v)
+			return err
 		},
 	}
 }

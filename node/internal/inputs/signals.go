@@ -15,6 +15,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/inputs/signal"
+	"hivemesh/node/textfile"
 )
 
 const (
@@ -57,6 +58,7 @@ func (rc *Receiver) Take(ctx context.Context, id alerts.InputID, s signal.Signal
 	if !known {
 		return api.InputAnswer{}, unknownSecret()
 	}
+	s.Note = textfile.Clean(s.Note)
 	d := rc.device(id)
 	rc.hear(id, d, s)
 	d.raising.Lock()

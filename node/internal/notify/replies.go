@@ -16,6 +16,7 @@ import (
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 	"hivemesh/node/sheet"
+	"hivemesh/node/textfile"
 )
 
 // Each ladder of one telephone has a code. "1" and "2" count while one incident is open for it, the code before them always:
@@ -92,7 +93,7 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 		n.askBack(number, notRecorded)
 		return nil
 	}
-	reply, err := n.cfg.OnText(ctx, lifeline.Text{Number: t.From, Words: t.Body, Stray: answers, About: latest.Incident, Person: latest.Person})
+	reply, err := n.cfg.OnText(ctx, lifeline.Text{Number: t.From, Words: textfile.Clean(t.Body), Stray: answers, About: latest.Incident, Person: latest.Person})
 	switch {
 	case err != nil:
 		return err

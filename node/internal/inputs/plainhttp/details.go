@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"hivemesh/alerts"
+	"hivemesh/node/textfile"
 )
 
 // maxGrid is how many characters an event takes of a place's grid.
@@ -103,12 +104,12 @@ func (m *message) setPlace(value json.RawMessage) {
 // isText reports whether s is UTF-8 in which no character was replaced.
 func isText(s string) bool { return !strings.ContainsRune(s, utf8.RuneError) }
 
-// printable replaces control characters, except line ends.
+// printable replaces control characters, except line ends, and removes what cannot be seen.
 func printable(s string) string {
-	return strings.TrimSpace(strings.Map(func(c rune) rune {
+	return strings.TrimSpace(textfile.Clean(strings.Map(func(c rune) rune {
 		if unicode.IsControl(c) && c != '\n' {
 			return ' '
 		}
 		return c
-	}, s))
+	}, s)))
 }

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"encoding/json"
+	"errors"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -21,8 +23,28 @@ func TestBlanksAreNoWords(t *testing.T) {
 		}
 	}
 	answers := map[string]string{"vehicle": " ", "person": "老人"}
-	blankToEmpty(&answers)
+	cleanTexts(&answers)
 	if answers["vehicle"] != "" || answers["person"] != "老人" {
 		t.Errorf("answers are %q", answers)
+	}
+}
+
+// Huma reads a body twice: into maps, which it checks, and into the route's type.
+func TestEveryBodyIsCleanedExceptPasswordsAndFiles(t *testing.T) {
+	const sent = `{"people":[{"name":"\u202e林\u001b晓"}],"reason":"\u200b","current_password":" \u200b","text":"\ufeffa:\r\n"}`
+	const want = `{"people":[{"name":"林晓"}],"reason":"","current_password":" \u200b","text":"\ufeffa:\r\n"}`
+	type body struct {
+		People  []struct{ Name *string }
+		Reason  string
+		Current string `json:"current_password,omitempty"`
+		File    string `json:"text"`
+	}
+	for _, pair := range [][2]any{{new(any), new(any)}, {&body{}, &body{}}} {
+		if err := errors.Join(json.Unmarshal([]byte(want), pair[0]), jsonFormat().Unmarshal([]byte(sent), pair[1])); err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(pair[0], pair[1]); diff != "" {
+			t.Error(diff)
+		}
 	}
 }
