@@ -204,9 +204,9 @@ inSmallCounty((seats) => {
     await raise(kiosk, 'fire');
     await button(desk, '1 件警情等着处理').click();
     await button(desk, /^签收/).click();
-    await desk.getByText('已签收').first().waitFor();
+    await button(desk, /^派村干部 田守业/).waitFor();
     await button(tian.getByRole('alertdialog', { name: /着火了/ }), /^我去/).click();
-    await desk.getByText('田守业').first().waitFor();
+    await desk.getByText('还没有人答应去').waitFor({ state: 'detached' });
     assert.equal(await asksPassword.count(), 0);
 
     const li = await county.as('disp-li');
