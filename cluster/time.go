@@ -66,8 +66,25 @@ func (c *Peer) KnownTime() (time.Time, bool) {
 	return s.Now, s.Known
 }
 
-// AgreedTime returns Now, and whether things may be deleted by it: false while it is a guess or in dispute.
+// AgreedTime returns Now, and whether things may be deleted by it: false while it is a guess or in dispute, and during ExpiryPause.
+// Whatever is deleted for good because of its date must ask here.
 func (c *Peer) AgreedTime() (time.Time, bool) { return c.port.AgreedTime() }
+
+// ExpiryPause returns for how much longer this station must run before it deletes by age again, because an admin has moved the
+// time by more than a day. It is 0 if there is no pause.
+func (c *Peer) ExpiryPause() time.Duration { return c.port.Clock().Status().Pause }
+
+// TimeWasConfirmed reports whether an admin has ever confirmed a time. If so, a later entry may have an earlier time.
+func (c *Peer) TimeWasConfirmed() bool { return c.port.Clock().Status().Confirmed }
+
+// PostClocks returns how far the machine's clock of each post or centre in reach is ahead of Now, this station's included.
+func (c *Peer) PostClocks() map[alerts.StationID]time.Duration {
+	skew, ahead := c.Skew(), c.port.Clock().Posts()
+	if c.cfg.Identity.Kind.Trusted() {
+		ahead[c.cfg.Identity.Station] = skew
+	}
+	return ahead
+}
 
 // TimeDispute returns the time that the posts' clocks or the record give, if that contradicts Now.
 func (c *Peer) TimeDispute() (other time.Time, disputed bool) {
@@ -82,7 +99,7 @@ func (c *Peer) Wall() time.Time { return c.port.Wall() }
 func (c *Peer) Skew() time.Duration { return c.port.Skew() }
 
 // filesOlderThan returns the date before which a file is that old by both now, the machine's clock that dated it, and the agreed
-// time. While there is none, no file is old.
+// time. While there is none, no file is old. No confirmation makes a file older, so ExpiryPause does not apply.
 func (c *Peer) filesOlderThan(age time.Duration, now time.Time) time.Time {
 	s := c.port.Clock().Status()
 	if !s.Agreed {

@@ -23,7 +23,14 @@ func (n *Node) WriteDebug(ctx context.Context, to io.Writer, r DebugRequest) err
 func (n *Node) Certificates() []CertificateStatus { return n.certs.Certificates() }
 
 // Clock returns the time that the stations agree on, which leaders stamp on entries; false while it is a guess or in dispute.
-func (n *Node) Clock() (time.Time, bool) { return n.peer.AgreedTime() }
+func (n *Node) Clock() (time.Time, bool) {
+	if n.peer.ExpiryPause() == 0 {
+		return n.peer.AgreedTime()
+	}
+	now, known := n.peer.KnownTime()
+	_, disputed := n.peer.TimeDispute()
+	return now, known && !disputed
+}
 
 // Headers returns the headers of all incidents that this station shows, in the order in which it first saw them.
 func (n *Node) Headers() []alerts.IncidentHeader { return n.view.Headers() }

@@ -27,10 +27,11 @@ func (p *Port) Clock() *clock.Clock { return p.clock }
 // Now returns the time for checking dates and for stamps: the agreed time, or the best guess while none is known.
 func (p *Port) Now() time.Time { return p.clock.Status().Now }
 
-// AgreedTime returns Now, and whether things may be deleted by it: false while it is a guess or in dispute.
+// AgreedTime returns Now, and whether things may be deleted by it: false while it is a guess or in dispute, and for 30 days of
+// running after an admin has moved it by more than a day.
 func (p *Port) AgreedTime() (time.Time, bool) {
 	s := p.clock.Status()
-	return s.Now, s.Agreed
+	return s.Now, s.Agreed && s.Pause == 0
 }
 
 // Skew returns how far this machine's clock is ahead of Now.

@@ -11,7 +11,7 @@ import (
 
 const confirmTimeDoc = "Requires an admin, at a police post or centre. It ends a dispute about the time, which stations report as the trouble " +
 	"`clock_disputed`: every station goes on from this time, deletes texts by it, and ends certificates and sessions by it, perhaps the " +
-	"caller's own. Problems: `too_early`, `after_certificate`."
+	"caller's own. After a step of more than a day, nothing is deleted by age for 30 days of running. Problems: `too_early`, `after_certificate`."
 
 // countyClock is the time that the stations agree on, beyond what Config.Now says of it.
 type countyClock interface {

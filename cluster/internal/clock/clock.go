@@ -39,10 +39,13 @@ type Config struct {
 type Status struct {
 	Now     time.Time
 	Known   bool          // Now comes from the posts: good for ages and deadlines. Otherwise it is a guess
-	Agreed  bool          // known, and the posts stand by it: things may be deleted by it
+	Agreed  bool          // known, and the posts stand by it
 	Settled bool          // it no longer jumps
 	Dispute time.Time     // what the posts' clocks or the record say instead; zero: there is no dispute
 	Skew    time.Duration // how far the machine's clock is ahead of Now
+
+	Confirmed bool          // an admin has confirmed a time at some point, so stamps may be out of order
+	Pause     time.Duration // for how much longer nothing expires, because a confirmation made the time leap
 }
 
 // Disputed reports whether the posts' clocks or the record contradict Now.
@@ -69,12 +72,15 @@ type Clock struct {
 	calm    time.Time // since when the time that has not settled is unchanged and undisputed
 	dispute time.Time
 	holding bool // an admin has overruled this post's own clock
+
+	pauseEnd time.Duration // after start
 }
 
 // New returns the clock of a station that is starting.
 func New(cfg Config) *Clock {
+	s := load(cfg.Dir)
 	return &Clock{
-		cfg: cfg, start: time.Now(), saved: load(cfg.Dir), heads: map[alerts.CellID]time.Time{}, heard: map[alerts.StationID]heard{},
+		cfg: cfg, start: time.Now(), saved: s, pauseEnd: s.pause, heads: map[alerts.CellID]time.Time{}, heard: map[alerts.StationID]heard{},
 	}
 }
 
@@ -91,6 +97,7 @@ func (c *Clock) statusLocked() Status {
 	}
 	up := time.Since(c.start)
 	s := Status{Now: c.time.Add(up), Known: c.known, Settled: c.settled, Skew: c.wall.Sub(c.time)}
+	s.Confirmed, s.Pause = c.saved.confirmations > 0, c.pauseLocked()
 	if !c.dispute.IsZero() {
 		s.Dispute = c.dispute.Add(up)
 	}
@@ -163,18 +170,21 @@ func (c *Clock) earliestLocked() time.Time {
 func (c *Clock) Confirm(t time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.overruleLocked(c.atStart(t), c.saved.confirmations+1, time.Time{})
+	c.overruleLocked(confirmation{number: c.saved.confirmations + 1, time: c.atStart(t), wall: c.atStart(c.cfg.Wall())})
 }
 
 // overruleLocked takes the time of an admin's confirmation.
-func (c *Clock) overruleLocked(t time.Time, number uint64, overruled time.Time) {
-	former, now := c.stampLocked(), t.Add(time.Since(c.start))
+func (c *Clock) overruleLocked(w confirmation) {
+	if c.leapsLocked(w) {
+		c.pauseEnd = time.Since(c.start) + expiryPause
+	}
+	former, now, overruled := c.stampLocked(), w.time.Add(time.Since(c.start)), w.overruled
 	// Leaders stamp by the former time until they hear of the confirmation.
 	if wrong := later(former, c.earliestLocked()); wrong.Sub(now) > MaxStep {
 		overruled = later(overruled, wrong.Add(saveEvery))
 	}
-	c.saved = saved{time: now, confirmations: number, overruled: later(overruled, c.saved.overruled), unwritten: true}
-	c.time, c.known, c.settled, c.holding, c.decided = t, true, true, c.cfg.Post, time.Time{}
+	c.saved = saved{time: now, confirmations: w.number, overruled: later(overruled, c.saved.overruled), pause: c.pauseLocked(), unwritten: true}
+	c.time, c.known, c.settled, c.holding, c.decided = w.time, true, true, c.cfg.Post, time.Time{}
 	clear(c.heard) // each of them is from before
 }
 

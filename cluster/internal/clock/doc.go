@@ -4,5 +4,5 @@
 // It never sets the machine's clock, and sends nothing: its user carries the Readings between stations.
 //
 // The one rule: once a time has settled, only Confirm, here or at another post, moves it by more than MaxStep. Texts are deleted
-// and certificates end by this time.
+// and certificates end by this time, so expiry pauses after a confirmation that moves it far.
 package clock

@@ -49,7 +49,7 @@ func (c *Clock) Hear(from alerts.StationID, post bool, r Reading) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if post && r.Confirmations > c.saved.confirmations && r.Time != 0 {
-		c.overruleLocked(c.convert(r.Time), r.Confirmations, fromMillis(r.Overruled))
+		c.overruleLocked(confirmation{number: r.Confirmations, time: c.convert(r.Time), wall: h.wall, overruled: fromMillis(r.Overruled)})
 	}
 	if r.Confirmations >= c.saved.confirmations {
 		h.time, h.dispute, h.settled, h.holding = c.convert(r.Time), c.convert(r.Dispute), r.Settled, r.Holding
@@ -91,6 +91,19 @@ func (c *Clock) keepLocked(from alerts.StationID, h heard) {
 	if boxes > maxBoxes {
 		delete(c.heard, oldest)
 	}
+}
+
+// Posts returns how far the machine's clock of each other post or centre that was heard is ahead of the time.
+func (c *Clock) Posts() map[alerts.StationID]time.Duration {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	ahead := map[alerts.StationID]time.Duration{}
+	for s, h := range c.heard {
+		if h.post {
+			ahead[s] = h.wall.Sub(c.time)
+		}
+	}
+	return ahead
 }
 
 // Lacks reports whether a station's Reading is missing or out of date.

@@ -41,6 +41,7 @@ type centre struct {
 
 	mu        sync.Mutex
 	skew      time.Duration
+	pause     time.Duration
 	snapshot  []byte
 	fails     error // of the next snapshots, half way
 	orders    []alerts.Event
@@ -56,6 +57,11 @@ func (c *centre) Now() (now time.Time) {
 func (*centre) HomeCell() alerts.CellID                   { return "yongqing" }
 func (*centre) Cells() []alerts.CellID                    { return []alerts.CellID{"yongqing"} }
 func (*centre) Status(alerts.CellID) (record.Status, int) { return record.Status{}, 0 }
+
+func (c *centre) ExpiryPause() (left time.Duration) {
+	c.set(func() { left = c.pause })
+	return left
+}
 
 func (c *centre) Rejoining() (why error) {
 	c.set(func() { why = c.rejoining })
@@ -230,6 +236,22 @@ func TestNeitherAWrongClockNorManyBackupsRotateGoodOnesAway(t *testing.T) {
 			must(c.t, err)
 		}
 		c.has(2, 3, 4, 12, 13, 14)
+	})
+}
+
+func TestConfirmedDatesRotateNoBackupAway(t *testing.T) {
+	atCentre(t, func(c *centre) {
+		time.Sleep(time.Minute)
+		for range 5 {
+			c.set(func() { c.skew, c.pause = c.skew+2*day, 30*day })
+			time.Sleep(retryAfter + time.Minute)
+		}
+		c.has(1, 2, 3, 4, 5, 6)
+		time.Sleep(2 * day)
+		c.has(2, 3, 4, 5, 6, 7, 8)
+		c.set(func() { c.pause = 0 })
+		time.Sleep(day)
+		c.has(7, 8, 9)
 	})
 }
 

@@ -26,11 +26,14 @@ const (
 	lookEvery = 10 * time.Second
 	// retryAfter is the least time between two backups that nobody asked for, whatever the clock does.
 	retryAfter = 15 * time.Minute
+	// rotateEvery is the least time between two deletions of a backup while expiry is paused: a little less than a day.
+	rotateEvery = 20 * time.Hour
 )
 
 // Peer is what backups need of the cluster.
 type Peer interface {
 	Now() time.Time
+	ExpiryPause() time.Duration
 	HomeCell() alerts.CellID
 	Cells() []alerts.CellID
 	Status(alerts.CellID) (record.Status, int)
@@ -65,6 +68,8 @@ type Nightly struct {
 	work sync.WaitGroup
 	turn chan struct{} // holds a token while a backup is written
 
+	rotated time.Time // when the station started, or last deleted a backup; guarded by turn
+
 	changesMu sync.Mutex // held while the small files are written, so that an erasure waits for no backup
 	written   written
 
@@ -87,6 +92,7 @@ type state struct {
 // New returns a keeper that does nothing before Start.
 func New(cfg Config) *Nightly {
 	n := &Nightly{cfg: cfg, log: cfg.Monitor.Log().Named("backup"), turn: make(chan struct{}, 1), state: state{station: cfg.Station, since: time.Now()}}
+	n.rotated = time.Now()
 	n.ctx, n.stop = context.WithCancel(context.Background())
 	n.register()
 	return n

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"filippo.io/age"
 	"github.com/goccy/go-yaml"
@@ -99,10 +100,23 @@ func (n *Nightly) writeBackup(ctx context.Context, t target) (Result, error) {
 	if list, err = t.list(); err != nil {
 		return Result{}, err
 	}
-	for _, f := range surplus(list, t.station.Backup.Kept()) {
+	for _, f := range n.toDelete(surplus(list, t.station.Backup.Kept())) {
+		n.rotated = time.Now()
 		err = errors.Join(err, os.Remove(filepath.Join(t.dir, f.Name)))
 	}
 	return Result{Folder: t.dir, File: newest(list), Photos: m.Photos, Missing: m.Missing}, err
+}
+
+// toDelete returns those of the surplus backups that go now. Each confirmed date counts as a day, so while expiry is paused only
+// the oldest goes, once a day. To keep them all would fill the disk, and cost the new ones.
+func (n *Nightly) toDelete(surplus []File) []File {
+	switch {
+	case len(surplus) == 0 || n.cfg.Peer.ExpiryPause() == 0:
+		return surplus
+	case time.Since(n.rotated) < rotateEvery:
+		return nil
+	}
+	return surplus[len(surplus)-1:]
 }
 
 func (n *Nightly) pack(to io.Writer, station config.Station, m Manifest, photos []string) error {

@@ -39,7 +39,7 @@ type Config struct {
 	Syslog  config.Syslog
 	Dial    func(ctx context.Context, addr string) (net.Conn, error)
 	Now     func() time.Time
-	Agreed  func() (time.Time, bool) // false: the time is in dispute, and nothing expires
+	Agreed  func() (time.Time, bool) // false: nothing may expire by this time
 	Monitor *monitor.Monitor
 }
 

@@ -95,7 +95,7 @@ func (s *Scheduler) checkLifecycle(i *alerts.Incident, archive bool, now, county
 		ok = s.county.Understands(alerts.FormatGrids)
 	}
 	if _, agreed := s.peer.AgreedTime(); ok && !agreed && body.Kind() == alerts.KindArchived {
-		return // archiving deletes the caller's number, so it waits for the end of a dispute
+		return // archiving deletes the caller's number, so it waits like all that is deleted by age
 	}
 	if ok && body.Kind() == alerts.KindResolved && s.county.Rules().SettledByAssignee(i) {
 		ok = s.county.Understands(alerts.FormatGrids)
