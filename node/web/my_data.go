@@ -44,6 +44,11 @@ func heldView(rules *alerts.Rules, h api.HeldIncident) HeldIncidentView {
 	return v
 }
 
+// recordedReads is a ReadLog that also finds the reads which the directory has forgotten by a wrong time.
+type recordedReads interface {
+	ReadsOf(context.Context, alerts.PersonID) (*alerts.Directory, error)
+}
+
 // heldServer shows people what the station holds about them.
 type heldServer struct {
 	members     Members
@@ -149,7 +154,13 @@ func (s *heldServer) heldBy(ctx context.Context, who *session.Principal, public 
 		}
 		b.Incidents = append(b.Incidents, heldView(rules, h))
 	}
-	for l, r := range s.county.Directory().Reads {
+	reads := s.county.Directory()
+	if record, ok := s.readLog.(recordedReads); ok {
+		if reads, err = record.ReadsOf(ctx, p.ID); err != nil {
+			return nil, err
+		}
+	}
+	for l, r := range reads.Reads {
 		if r.Person == p.ID {
 			b.Reads = append(b.Reads, readView(s.county, s.registry, who, api.Read{EntryRead: *r, By: l.Event.Actor, Station: l.Event.Station, At: l.At}))
 		}

@@ -88,7 +88,7 @@ func (s *auditServer) reads(ctx context.Context, c *call, in *readsInput) (*read
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", err.Error(), "give a day, as 2026-03-01, or a time").At("query.to")
 	}
 	if to.IsZero() {
-		to = s.now().Add(time.Hour) // the leader's clock may be fast
+		to = s.now().AddDate(1000, 0, 0) // the county's time may have been ahead
 	}
 	past, err := requireHistory(s.history)
 	if err != nil {

@@ -185,6 +185,7 @@ func (*Cluster) Now() time.Time                                            { ret
 func (*Cluster) Wall() time.Time                                           { return time.Now() }
 func (*Cluster) KnownTime() (time.Time, bool)                              { return time.Now(), true }
 func (*Cluster) TimeDispute() (time.Time, bool)                            { return time.Time{}, false }
+func (*Cluster) TimeWasConfirmed() bool                                    { return false }
 func (*Cluster) AgreedTime() (time.Time, bool)                             { return time.Now(), true }
 func (*Cluster) StationsBelowFormat(uint64) []alerts.StationID             { return nil }
 func (*Cluster) Cells() []alerts.CellID                                    { return []alerts.CellID{Cell} }

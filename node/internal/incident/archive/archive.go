@@ -5,6 +5,7 @@
 package archive
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -36,6 +37,9 @@ type Peer interface {
 	Cells() []alerts.CellID
 	Read(alerts.CellID, func(*alerts.State)) bool
 	Entries(cell alerts.CellID, from uint64, most int) ([]alerts.Entry, error)
+	HomeCell() alerts.CellID
+	EntriesNaming(ctx context.Context, cell alerts.CellID, id string, f func(alerts.Entry)) error
+	TimeWasConfirmed() bool
 	Disk() (disk.Space, error)
 }
 
@@ -59,6 +63,8 @@ type Archive struct {
 	view   *view.View
 	index  *history.Projection // nil: this station keeps none
 	texts  func(alerts.IncidentID, alerts.Hash) *alerts.Attachment
+
+	scanning sync.Mutex // one pass over the whole record at a time leaves processors for alarms
 
 	mu        sync.Mutex
 	tables    history.Tables

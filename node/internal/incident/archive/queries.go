@@ -74,19 +74,18 @@ func (a *Archive) Reads(ctx context.Context, from, to time.Time, most int) ([]ap
 			}
 		}
 	}
-	for l, r := range a.people.Directory().ListReads {
-		if l.At.Before(from) || len(out) >= 2*most {
-			break
-		}
-		if l.At.Before(to) {
+	directory, err := a.DirectoryReads(ctx, string(alerts.DirectoryID))
+	if err != nil {
+		return nil, err
+	}
+	within := func(l alerts.Line) bool { return !l.At.Before(from) && l.At.Before(to) }
+	for l, r := range directory.ListReads {
+		if within(l) {
 			out = append(out, api.Read{By: r.Person, Station: l.Event.Station, At: l.At, EntryRead: alerts.EntryRead{Why: alerts.ReadListed}, Listed: r.Incidents})
 		}
 	}
-	for l, b := range a.people.Directory().Reads {
-		if l.At.Before(from) || len(out) >= 3*most {
-			break
-		}
-		if l.At.Before(to) {
+	for l, b := range directory.Reads {
+		if within(l) {
 			out = append(out, api.Read{By: l.Event.Actor, Station: l.Event.Station, At: l.At, EntryRead: *b})
 		}
 	}

@@ -66,3 +66,8 @@ func (l *Log) RecordRead(ctx context.Context, by alerts.Subject, r alerts.EntryR
 	}
 	return err
 }
+
+// ReadsOf returns a directory whose Reads include all those of a person's entry.
+func (l *Log) ReadsOf(ctx context.Context, p alerts.PersonID) (*alerts.Directory, error) {
+	return l.archive.DirectoryReads(ctx, string(p))
+}
