@@ -83,13 +83,13 @@ func (n *Node) assemble(env Environment) error {
 		return err
 	}
 	n.newPairing()
-	n.newFactors()
+	n.newFactors(env)
 	n.newBells(env)
 	n.newInputs()
 	if err := n.newBroker(); err != nil {
 		return err
 	}
-	n.newHealth()
+	n.newHealth(env)
 	n.newRetirement()
 	n.newBackups(env)
 	n.newMaintenance()
@@ -191,11 +191,12 @@ func (n *Node) newBroker() (err error) {
 }
 
 // newHealth makes the room that tells posts and centres how this station is.
-func (n *Node) newHealth() {
+func (n *Node) newHealth(env Environment) {
 	n.health = health.New(health.Config{
 		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
 		ModemSpeaks: n.notifier.ModemTests().Speaks, OperatorTexts: n.notifier.OperatorTexts, Line: n.notifier.Line,
+		ExpiryPause: n.peer.ExpiryPause, PostClocks: n.peer.PostClocks, LacksTimeServer: n.lacksTimeServer(env),
 		OpenIncidents: n.view.CountOpen, Traffic: n.peer.Traffic, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {

@@ -35,3 +35,11 @@ func (c countyClock) ConfirmTime(t time.Time) error {
 	}
 	return err
 }
+
+// lacksTimeServer returns a function that reports whether this is a post or centre whose machine says that no time server steers
+// its clock. A demo runs on anybody's machine, and lacks nothing.
+func (n *Node) lacksTimeServer(env Environment) func() bool {
+	machine, tells := env.Network.(interface{ Synchronised() bool })
+	needs := n.identity.Kind.Trusted() && !n.cfg.Demo
+	return func() bool { return needs && tells && !machine.Synchronised() }
+}

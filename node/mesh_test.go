@@ -40,6 +40,7 @@ type mesh struct {
 	bad     map[string]*disk.FaultInjector
 	nodes   map[string]*Node
 	screens []*screen
+	drifts  bool        // machines say that they have no time server
 	history bool        // posts keep a history
 	logs    *zap.Logger // if set, all stations log to it
 	remote  bool        // visitors keep their own address; otherwise all appear local
@@ -173,12 +174,18 @@ type withTimeServer struct{ *memnet.Host }
 
 func (withTimeServer) Synchronised() bool { return true }
 
+type withoutTimeServer struct{ *memnet.Host }
+
+func (withoutTimeServer) Synchronised() bool { return false }
+
 // startAt starts a station on a machine.
 func (m *mesh) startAt(name, machine string) {
 	m.t.Helper()
 	var host trust.Network = m.net.Host(machine)
 	if m.synced {
 		host = withTimeServer{m.net.Host(machine)}
+	} else if m.drifts {
+		host = withoutTimeServer{m.net.Host(machine)}
 	}
 	m.machine[name] = machine
 	if m.bad[name] == nil {

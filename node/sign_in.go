@@ -11,10 +11,10 @@ import (
 )
 
 // newFactors makes the room that checks second factors.
-func (n *Node) newFactors() {
+func (n *Node) newFactors(env Environment) {
 	n.factors = secondfactor.New(secondfactor.Config{
 		Self: n.identity.Who, Dir: filepath.Join(n.cfg.Dir, accessDir), Write: writeWithTimeout, Peer: n.peer, KindOf: n.keyring.Kind,
-		County: n.county, People: n.people, Door: n.door, Log: n.log.Named("signin"),
+		County: n.county, People: n.people, Door: n.door, Log: n.log.Named("signin"), LacksTimeServer: n.lacksTimeServer(env),
 	})
 }
 

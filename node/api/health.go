@@ -35,6 +35,8 @@ type StationHealth struct {
 	Outdated    bool               `json:"outdated,omitempty" doc:"its program has an earlier format than this station's"`
 	Retired     bool               `json:"retired,omitempty" doc:"it had a box, which was replaced or expelled, and has no new one yet"`
 
+	ClockAhead *int64 `json:"clock_ahead,omitempty" doc:"of a post or centre in reach: seconds by which its machine's clock is ahead of the answering station's time"`
+
 	Report     *StationReport `json:"report,omitempty" doc:"the latest that it sent"`
 	ReportedAt *alerts.Stamp  `json:"reported_at,omitempty"`
 	Troubles   []Trouble      `json:"troubles" doc:"the worst first"`

@@ -29,6 +29,7 @@ const liftLife = time.Hour
 // Peer is what the room needs of the cluster.
 type Peer interface {
 	Now() time.Time
+	Skew() time.Duration
 	TimeDispute() (time.Time, bool)
 	Cast(priority alerts.Priority, topic string, body []byte, to ...alerts.StationID)
 	HandleTopic(topic string, h cluster.TopicHandler)
@@ -45,6 +46,8 @@ type Config struct {
 	People *people.Registry
 	Door   people.Governor
 	Log    *zap.Logger
+
+	LacksTimeServer func() bool
 }
 
 // Factors checks codes, and sets and lifts second factors.

@@ -26,8 +26,7 @@ func (f *Factors) use(secret, code string) error {
 		step, right = stepOf(secret, code, other)
 	}
 	if !right {
-		return api.NewProblem(http.StatusUnauthorized, "wrong_otp", "the code is wrong",
-			"give the six digits that the app shows now, and check the phone's clock; if the phone is lost, ask an admin for an invitation").At("body.otp")
+		return f.wrongCode().At("body.otp")
 	}
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d", secret, step))
 	if !f.noteUsed(sum[:]) {
@@ -43,6 +42,20 @@ func (f *Factors) use(secret, code string) error {
 	f.cfg.Peer.Cast(alerts.PriorityDecision, fmt.Sprintf("%s/%x", usedTopic, sum[0]), sum[:], posts...)
 	f.save()
 	return nil
+}
+
+// wrongCode names this station's time unless a time server vouches for it. It must not depend on what was typed: to say that a
+// code fits another time would let a guesser try many at once.
+func (f *Factors) wrongCode() *api.Problem {
+	if !f.cfg.LacksTimeServer() && f.cfg.Peer.Skew() == 0 {
+		return api.NewProblem(http.StatusUnauthorized, "wrong_otp", "the code is wrong",
+			"give the six digits that the app shows now, and check the phone's clock; if the phone is lost, ask an admin for an invitation")
+	}
+	return api.ProblemOf(http.StatusUnauthorized, "wrong_otp", alerts.Mistakef(
+		"动态码不对，也可能是本站的时钟不准：本站现在是北京时间 %s。和手机相差半分钟以上，请技术人员给本站校时；否则请输入手机上现在显示的 6 位数字",
+		"the code is wrong, or this post's clock is: it has %s, Beijing time. If the phone differs by half a minute or more, "+
+			"have a technician set the post's clock. Otherwise type the six digits that the app shows now",
+		f.cfg.Peer.Now().In(alerts.ChinaTime).Format(time.DateTime)))
 }
 
 func (f *Factors) receiveUsed(_ string, from alerts.StationID, sum []byte) {

@@ -47,6 +47,8 @@ func (w *Watcher) County() api.CountyHealth {
 		return (t.Code == codeNoLeader || t.Code == codeDisputed) && slices.ContainsFunc(own.Troubles, func(o troubleForm) bool { return o.Code == t.Code })
 	}
 
+	clocks := w.cfg.PostClocks()
+
 	w.mu.Lock()
 	out := api.CountyHealth{Station: self, At: alerts.Stamp(now), Collects: w.collects(), CutOff: w.cutOff}
 	for _, s := range listed {
@@ -59,6 +61,9 @@ func (w *Watcher) County() api.CountyHealth {
 		row := describe(s, w.stateLocked(m, e), m, e, now)
 		if s.ID != self {
 			row.Troubles = slices.DeleteFunc(row.Troubles, shared)
+		}
+		if ahead, heard := clocks[s.ID]; heard {
+			row.ClockAhead = new(int64(ahead.Round(time.Second) / time.Second))
 		}
 		row.Retired = w.cfg.Peer.IsRevoked(s.ID)
 		if _, paired := w.cfg.KindOf(s.ID); paired && row.State == api.StationPlanned && !row.Retired {

@@ -59,6 +59,9 @@ type Config struct {
 	Line             func() api.LineReport // its state is api.DeviceNone without one
 	OperatorTexts    func() []api.OperatorText
 	LastBackup       func() (at time.Time, backsUp bool)
+	ExpiryPause      func() time.Duration
+	PostClocks       func() map[alerts.StationID]time.Duration
+	LacksTimeServer  func() bool
 	Screens          func() int
 	OpenIncidents    func() int
 	Traffic          func() map[string]trust.Flow
@@ -69,6 +72,7 @@ type Watcher struct {
 	cfg   Config
 	log   *zap.Logger
 	kiosk kiosk
+	began time.Time
 
 	mu        sync.Mutex
 	leaderAt  time.Time // when its cell last had a leader in reach
@@ -86,7 +90,7 @@ type Watcher struct {
 func New(cfg Config) *Watcher {
 	w := &Watcher{
 		cfg: cfg, log: cfg.Monitor.Log().Named("health"), known: map[alerts.StationID]*entry{},
-		outbox: outbox{asked: map[alerts.StationID]time.Time{}}, leaderAt: time.Now(), blindAt: time.Now(),
+		outbox: outbox{asked: map[alerts.StationID]time.Time{}}, leaderAt: time.Now(), blindAt: time.Now(), began: time.Now(),
 	}
 	w.loadTraffic()
 	if w.collects() {

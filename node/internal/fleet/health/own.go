@@ -12,10 +12,13 @@ import (
 )
 
 const (
+	day = 24 * time.Hour
 	// wrongClock is the skew from which a clock is trouble, as in the alert rules.
 	wrongClock = time.Minute
 	// noLeaderAfter outlasts any election.
 	noLeaderAfter = 3 * time.Minute
+	// timeServerWait is how long a time server may take to answer after a start: the router may start later than the post.
+	timeServerWait = 15 * time.Minute
 )
 
 // The codes of troubles that this package acts on.
@@ -101,7 +104,12 @@ func (w *Watcher) ownTroubles() []monitor.Trouble {
 		out = append(out, trouble("disk_low", "存储快满了。请技术人员清理，或换一张更大的存储卡（硬盘）。",
 			"The disk is nearly full. Have a technician make room, or fit a larger one."))
 	}
-	return append(out, w.clockTroubles()...)
+	out = append(out, w.clockTroubles()...)
+	if time.Since(w.began) > timeServerWait && w.cfg.LacksTimeServer() {
+		out = append(out, trouble("no_time_server", "本站没有连上授时服务器，时钟会慢慢走偏；差半分钟以上，登录用的动态码就可能对不上。请技术人员按手册“时钟”一页设置。",
+			"No time server steers this station's clock, so it drifts; from half a minute on, one-time codes may be refused. Have a technician set one, as the manual's page Clocks says."))
+	}
+	return out
 }
 
 func (w *Watcher) clockTroubles() []monitor.Trouble {
@@ -112,7 +120,14 @@ func (w *Watcher) clockTroubles() []monitor.Trouble {
 				"If a clock is wrong, have a technician set it. If the counted time is wrong, have an admin confirm the time on the stations page.",
 			differenceInWords(other.Sub(w.cfg.Peer.Now())))}
 	}
-	if w.cfg.Peer.Skew().Abs() > wrongClock {
+	skew, pause := w.cfg.Peer.Skew(), w.cfg.ExpiryPause()
+	if skew < -day && pause > 0 && w.collects() {
+		return []monitor.Trouble{trouble("clock_wrong",
+			"管理员确认的时间比本站的时钟%s。若是确认错了，请管理员在 %d 天内到“站点”页重新确认，否则日志和文字将按这个时间到期删除；若是时钟错了，请技术人员校时。",
+			"The time that an admin confirmed is %s this station's clock. If it is wrong, have an admin confirm the right one on the stations page within %d days, "+
+				"or logs and texts expire by it. If the clock is wrong, have a technician set it.", differenceInWords(-skew), int(pause/day))}
+	}
+	if skew.Abs() > wrongClock {
 		return []monitor.Trouble{trouble("clock_wrong", "时钟不准，本站改用全县的时间。请技术人员校时，并检查主板电池。",
 			"The clock is wrong, so this station uses the county's time. Have a technician set it and check its battery.")}
 	}
@@ -121,7 +136,6 @@ func (w *Watcher) clockTroubles() []monitor.Trouble {
 
 // differenceInWords says how far a time is ahead of another. Unlike the times themselves, that does not go out of date.
 func differenceInWords(ahead time.Duration) alerts.Text {
-	const day = 24 * time.Hour
 	unit, zh, en := time.Minute, "分钟", "minutes"
 	if ahead.Abs() >= 2*day {
 		unit, zh, en = day, "天", "days"

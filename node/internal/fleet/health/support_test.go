@@ -95,6 +95,9 @@ func (c *county) start(id alerts.StationID, dir string) *station {
 		OperatorTexts:    func() []api.OperatorText { return s.texts },
 		LastBackup:       func() (time.Time, bool) { return s.backedUp, id == "centre" },
 		Screens:          func() int { return int(time.Now().Unix() % 7) },
+		ExpiryPause:      func() time.Duration { return 0 },
+		PostClocks:       func() map[alerts.StationID]time.Duration { return nil },
+		LacksTimeServer:  func() bool { return false },
 		Traffic:          s.Traffic,
 		OpenIncidents:    func() int { return 0 },
 	})

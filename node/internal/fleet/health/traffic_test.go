@@ -9,8 +9,6 @@ import (
 	"hivemesh/alerts"
 )
 
-const day = 24 * time.Hour
-
 // hasTraffic checks what the station shows of another, on its page and in its metrics. 0 stands for nothing.
 func (s *station) hasTraffic(of alerts.StationID, this, last uint64) {
 	t := s.county.t

@@ -4041,6 +4041,10 @@ export interface CountyHealth {
   stations: StationHealth[];
 }
 export interface StationHealth {
+  /**
+   * of a post or centre in reach: seconds by which its machine's clock is ahead of the answering station's time
+   */
+  clock_ahead?: number;
   id: string;
   kind: string;
   last_contact?: string;
