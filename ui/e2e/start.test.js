@@ -75,6 +75,7 @@ test('an admin confirms the time in a dispute, and the page outlives a refused r
     const json = await (await route.fetch()).json();
     if (state === 'disputed') {
       json.at = new Date(Date.parse(json.at) - 20 * 86_400_000).toISOString();
+      for (const s of json.stations.filter((s) => 'clock_ahead' in s)) s.clock_ahead += (s.id === 'hancun-post' ? 20 : 750) * 86_400;
       json.stations[0].troubles = [{ code: 'clock_disputed', text: { zh: '时间有分歧。', en: 'The time is disputed.' } }];
     }
     await route.fulfill({ json });
@@ -83,6 +84,10 @@ test('an admin confirms the time in a dispute, and the page outlives a refused r
   await page.getByRole('button', { name: '站点', exact: true }).click();
   await page.getByRole('button', { name: '确认时间' }).click();
   const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: '确认时间' }).click();
+  await dialog.getByText('请先选一个时钟').waitFor();
+  assert.equal(await dialog.locator('input:not([type=radio])').count(), 0);
+  await dialog.getByRole('radio', { name: /韩村/ }).check();
   await dialog.getByText('拨快 20 天').waitFor();
   assert.equal(await page.getByText('准确', { exact: true }).count(), 0);
   await shot(page, 'confirm-time');
@@ -92,6 +97,7 @@ test('an admin confirms the time in a dispute, and the page outlives a refused r
   const answer = page.waitForResponse('**/v1/clock');
   await dialog.getByRole('button', { name: '确认时间' }).click();
   assert.equal((await answer).status(), 204);
+  assert.ok(Math.abs(Date.parse((await answer).request().postDataJSON().time) - Date.now()) < 60_000, 'it is not the chosen clock');
   await page.getByText('时间已确认').waitFor();
   await page.getByRole('button', { name: '确认时间' }).waitFor({ state: 'detached' });
   await page.getByText('准确', { exact: true }).first().waitFor();

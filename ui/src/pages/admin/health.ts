@@ -58,6 +58,12 @@ function clockWords(skew: number, disputed: boolean): string {
 
 export const disputesTime = (s: Pick<StationHealth, 'troubles'>): boolean => s.troubles.some((t) => t.code === 'clock_disputed');
 
+/** Seconds beyond which the county's time does not follow a post's clock by itself. */
+const followsWithin = 600;
+
+/** Whether a post's clock is far from the county's time. After a wrong confirmation that is so without any dispute. */
+export const hasOtherTime = (s: StationHealth): boolean => Math.abs(s.clock_ahead ?? 0) > followsWithin;
+
 /** How far the county's time would move, in one sentence. */
 export function stepWords(seconds: number): string {
   if (Math.abs(seconds) <= rightWithin) return say('time.stays');

@@ -9,7 +9,7 @@
   import { poll } from '../../../lib/time/poll';
   import { say } from '../../../words/words.svelte';
   import BoxDialog from './BoxDialog.svelte';
-  import { byPinyin, disputesTime, filters, heaviestFirst, inOrder, matches, type Tested } from '../health';
+  import { byPinyin, disputesTime, filters, hasOtherTime, heaviestFirst, inOrder, matches, type Tested } from '../health';
   import ModemDialog from './ModemDialog.svelte';
   import Paged from '../Paged.svelte';
   import PairBox from './PairBox.svelte';
@@ -139,9 +139,9 @@
   {#if health}
     {#if !health.collects}<p class="notice">{say('health.elsewhere')}</p>{/if}
     <WarningsHeldUp {client} {nameOf} />
-    {#if disputing}
+    {#if disputing || all.some(hasOtherTime)}
       <p class="notice">
-        {confirmed ? say('time.confirmed') : say('time.disputed', { n: disputing })}
+        {confirmed ? say('time.confirmed') : say(disputing ? 'time.disputed' : 'time.differs', { n: disputing })}
         {#if health.collects && !readOnly}<button type="button" onclick={() => (confirming = true)}>{say('time.confirm')}</button>{/if}
       </p>
     {/if}
@@ -181,7 +181,7 @@
 {#if pairing !== undefined}<PairBox {client} station={pairing} retire={beginRetiring} close={endPairing} />{/if}
 {#if looking}<BoxDialog {client} station={looking} close={() => (looking = undefined)} />{/if}
 {#if retiring}<RetireBox {client} station={retiring} pair={endRetiring} close={() => endRetiring()} />{/if}
-{#if confirming}<TimeDialog {client} done={endConfirming} close={() => (confirming = false)} />{/if}
+{#if confirming}<TimeDialog {client} stations={all} done={endConfirming} close={() => (confirming = false)} />{/if}
 {#if testing}<ModemDialog {client} {...testing} close={() => (testing = undefined)} />{/if}
 
 <style>
