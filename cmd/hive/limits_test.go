@@ -43,6 +43,8 @@ var limitSources = map[string]string{
 	"writing or checking a backup":                  "node/internal/fleet/backup bytesPerSecond",
 	"daily backups that are kept":                   "node/internal/host/config DefaultKeep MinKeep",
 	"an upload that no event names":                 "cluster/media MaxUnreferenced",
+	"a confirmed step of the time":                  "cluster/internal/clock maxLeap",
+	"a post without a time server":                  "node/internal/fleet/health timeServerWait",
 
 	"messages between a reporter and those who work on his report": "alerts MaxMessages",
 	"public answers and the photo after an alarm ends":             "alerts keepDescriptions",
