@@ -1,18 +1,23 @@
 package node
 
 import (
+	"context"
+	"encoding/json"
 	"path/filepath"
+	"slices"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/county/people"
 	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/internal/host/accesslog"
+	"hivemesh/node/internal/host/accessoutbox"
 	"hivemesh/node/internal/host/config"
 )
 
-// startAccessLog starts the log of access. A village's box keeps none: it can be stolen.
-func (n *Node) startAccessLog(env Environment) {
+// startAccessLog starts the log of access. A village's box keeps none, since it can be stolen: it has an outbox.
+func (n *Node) startAccessLog(env Environment) staffLog {
 	if !n.identity.Kind.Trusted() {
 		if n.cfg.Syslog.To != "" {
 			n.monitor.Warn(func() []alerts.Text {
@@ -22,7 +27,11 @@ func (n *Node) startAccessLog(env Environment) {
 				}}
 			})
 		}
-		return
+		outbox := accessoutbox.Open(accessoutbox.Config{
+			Path: filepath.Join(n.cfg.Dir, accessDir, "unsent-lines.json"), Save: writeWithTimeout, Send: n.passAccessLines, Now: n.peer.Now, Log: n.log,
+		})
+		n.onClose(outbox.Close)
+		return staffLog{outbox, n.people}
 	}
 	n.accessLog = accesslog.New(accesslog.Config{
 		Self: n.identity.Station, Dir: n.cfg.Dir, Syslog: n.cfg.Syslog, Dial: env.Network.Dial, Now: n.peer.Now, Monitor: n.monitor,
@@ -30,11 +39,31 @@ func (n *Node) startAccessLog(env Environment) {
 	})
 	n.accessLog.Start()
 	n.onClose(n.accessLog.Close)
+	return staffLog{n.accessLog, n.people}
+}
+
+// passAccessLines gives lines to the first post or centre that takes them. Any will do, because a search asks them all.
+func (n *Node) passAccessLines(ctx context.Context, lines []accessline.Line) bool {
+	request, _ := json.Marshal(accessline.Passed{Lines: lines}) // strings, numbers and times
+	return slices.ContainsFunc(n.county.Stations(), func(st api.StationInfo) bool {
+		if kind, _ := n.keyring.Kind(st.ID); !kind.Trusted() || !st.Alive || st.Format < alerts.FormatFacts {
+			return false
+		}
+		var a accessline.Passed
+		answer, err := n.peer.AskInviter(ctx, st.ID, request)
+		return err == nil && json.Unmarshal(answer, &a) == nil && a.Taken
+	})
+}
+
+// accessLines is a post's log or a box's outbox.
+type accessLines interface {
+	Write(accessline.Line)
+	Search(context.Context, accessline.Query) (accessline.Found, error)
 }
 
 // staffLog is the log of access as package web needs it.
 type staffLog struct {
-	*accesslog.Log
+	accessLines
 	*people.Registry
 }
 

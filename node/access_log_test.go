@@ -122,9 +122,10 @@ func TestTheLogOfAccess(t *testing.T) {
 		o.admin = o.setPassword(link, "yu-login")
 		o.logged("command people-first-admin", "rights added 余管理 余管理 [admin]", "credentials new-password 余管理 余管理", "enrolment password 余管理")
 		o.guessesAndExports()
-		volunteer := o.thePublicSideIsLeftOut()
+		o.thePublicSideIsLeftOut()
 		o.anOfficerComesAndGoes()
 		o.manyAtOnce()
+		o.aCadreInvitesAtABoxThatIsCutOff()
 		o.anAuditorKeepsToHisArea()
 
 		for _, s := range []string{post, caojiawu, xinzhuang} {
@@ -134,7 +135,7 @@ func TestTheLogOfAccess(t *testing.T) {
 			}
 			for _, f := range files {
 				text, _ := os.ReadFile(f)
-				for _, word := range []string{"余管理", "yu-login", "13800000001", loggedPassword, volunteer} {
+				for _, word := range []string{"余管理", "yu-login", "13800000001", loggedPassword, "13700000"} {
 					if strings.Contains(string(text), word) {
 						m.t.Errorf("%s holds %s", f, word)
 					}
@@ -169,23 +170,22 @@ func (o *loggedOffice) guessesAndExports() {
 		o.send(http.MethodGet, path, desk, "", "")
 	}
 	o.call(post, http.MethodDelete, "/v1/session", desk, nil)
-	o.logged("sign_in password wrong_password", "enrolment invitation-code no_invitation", "sign_in password 余管理", "export list-people 余管理",
+	o.logged("sign_in password wrong_password", "enrolment invitation-code no_invitation", "sign_in password 余管理",
 		"export export-people-csv 余管理", "export export-stations-xlsx 余管理", "export export-people-xlsx 余管理", "sign_out sign-out 余管理")
-	if got, _ := o.search(o.admin, "q=192.0.2.7"); len(got) != 4 {
+	if got, _ := o.search(o.admin, "q=192.0.2.7"); len(got) != 3 {
 		o.t.Errorf("from behind the gateway: %q", got)
 	}
 }
 
-func (o *loggedOffice) thePublicSideIsLeftOut() (volunteer string) {
-	path, link := o.add("韩梅", xinzhuang, alerts.Grant{Role: alerts.Volunteer})
-	o.logged("rights changed 余管理 1 [volunteer]", "invitation invite-person 余管理 1")
+func (o *loggedOffice) thePublicSideIsLeftOut() {
+	_, link := o.add("韩梅", xinzhuang, alerts.Grant{Role: alerts.Volunteer})
+	o.logged("rights changed 余管理 1 [volunteer]", "invitation invite-person 余管理 韩梅")
 	_, token := o.enrol(post, link).signIn(caojiawu)
 	o.call(caojiawu, http.MethodGet, "/v1/people", token, nil)
 	o.call(caojiawu, http.MethodDelete, "/v1/session", token, nil)
 	o.must(http.StatusOK, post, "/v1/session", "", map[string]any{"resident": strings.Repeat("a", 32)})
 	o.call(post, http.MethodPost, "/v1/session", "", map[string]any{"kiosk": true})
-	o.logged()
-	return filepath.Base(path)
+	o.logged("enrolment card 韩梅")
 }
 
 func (o *loggedOffice) anOfficerComesAndGoes() {
@@ -225,6 +225,45 @@ func (o *loggedOffice) manyAtOnce() {
 	}
 	list("/v1/lists/people", `{"accept":true,"confirm":"`+preview.Confirm+`"}`)
 	o.logged("rights added 余管理 赵警官 [officer]", "rights changed 余管理 2 [volunteer]")
+
+	var people []string
+	for k := range 20 {
+		people = append(people, fmt.Sprintf(`{"name":"村民%d","phone":"137000001%02[1]d","grants":[{"role":"volunteer"}]}`, k))
+	}
+	o.must(http.StatusAccepted, post, "/v1/stations/"+post+"/people", o.admin, json.RawMessage(`{"people":[`+strings.Join(people, ",")+`]}`))
+	o.logged("rights changed 余管理 20 [volunteer]")
+	for _, path := range []string{"/v1/people", "/v1/people", "/v1/lists/people.csv"} {
+		o.send(http.MethodGet, path, o.admin, "", "")
+	}
+	o.logged("export list-people 余管理", "export export-people-csv 余管理")
+}
+
+// A cadre could enrol his own phone in a villager's name without a trace.
+func (o *loggedOffice) aCadreInvitesAtABoxThatIsCutOff() {
+	her := o.mesh.add(o.admin, xinzhuang, "刘芳", alerts.Volunteer)
+	_, link := o.add("田守业", xinzhuang, alerts.Grant{Role: alerts.VillageCadre})
+	phone := o.enrol(post, link)
+	o.invitation(post, o.admin, "kiosk:"+xinzhuang)
+	o.logged("rights changed 余管理 1 [volunteer]", "rights changed 余管理 1 [village_cadre]", "invitation invite-person 余管理 田守业",
+		"enrolment card 田守业", "invitation invite-person 余管理")
+
+	o.net.Isolate(o.machine[xinzhuang])
+	_, cadre := phone.signIn(xinzhuang)
+	o.invitation(xinzhuang, cadre, her)
+	time.Sleep(5 * time.Minute)
+	o.enrol(xinzhuang, o.invitation(xinzhuang, cadre, her))
+	o.stop(xinzhuang)
+	o.start(xinzhuang)
+	o.logged()
+	o.net.Heal()
+	time.Sleep(3 * time.Minute)
+	o.logged("invitation invite-person 田守业 刘芳 2", "enrolment card 刘芳")
+	if got, _ := o.search(o.admin, "q="+xinzhuang); len(got) != 2 {
+		o.t.Errorf("on the word of the box: %q", got)
+	}
+	if kept, _ := os.ReadFile(filepath.Join(o.configs[xinzhuang].Dir, accessDir, "unsent-lines.json")); string(kept) != "[]" {
+		o.t.Errorf("the box still has %s", kept)
+	}
 }
 
 func (o *loggedOffice) anAuditorKeepsToHisArea() {

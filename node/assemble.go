@@ -266,7 +266,7 @@ var _ interface {
 func (r rooms) Intake() intake.Intake { return r.intake }
 
 // newWeb makes the API and the screens. Nobody can reach them before serve.
-func (n *Node) newWeb() {
+func (n *Node) newWeb(accessLog staffLog) {
 	admitted := n.openAccess()
 	all := rooms{
 		n.county, n.people, n.view, n.presence, n.attachments, n.door, n.maps, n.reads,
@@ -307,9 +307,7 @@ func (n *Node) newWeb() {
 		cfg.History = n.archive
 		cfg.Ledgers = archive.LedgerReader{County: n.county, View: n.view, Archive: n.archive}.Month
 	}
-	if n.accessLog != nil {
-		cfg.AccessLog = staffLog{n.accessLog, n.people}
-	}
+	cfg.AccessLog = accessLog
 	cfg.TrustedProxies, _ = config.ParseProxies(n.cfg.TrustedProxies) // checked with the config
 	n.web = web.New(cfg)
 	n.presence.SetDevices(n.web)

@@ -167,9 +167,9 @@ func OpenIn(env Environment, cfg Config, log *zap.Logger, collectors ...promethe
 	n.attachments.Start()
 	n.onClose(n.attachments.Close)
 	n.onClose(n.reads.Close)
-	n.startAccessLog(env)
+	accessLog := n.startAccessLog(env)
 	n.newRetired(env.Box)
-	n.newWeb()
+	n.newWeb(accessLog)
 	n.startWorkers()
 	return n, n.serve()
 }

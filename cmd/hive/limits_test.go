@@ -58,8 +58,12 @@ var limitSources = map[string]string{
 	"failures in a minute":                                     "node/internal/host/accesslog maxFailures maxSums",
 	"boxes replaced, reset or expelled from the stations page": "node/internal/fleet/retirement maxRetiredPerDay",
 
-	"lines that wait for the disk": "node/internal/host/accesslog maxWaiting",
-	"a search of the log":          "node/web maxAccessLines accessSearchTime",
+	"lines that wait for the disk":                 "node/internal/host/accesslog maxWaiting",
+	"telephone numbers in one answer to the staff": "node/web/internal/numbers Many",
+	"the same numbers again":                       "node/web sameExportFor",
+	"lines that a box passes on":                   "node/internal/host/accessoutbox batch retryEvery",
+	"such requests of one box, at a post":          "node/web passedLinesRate",
+	"a search of the log":                          "node/web maxAccessLines accessSearchTime",
 
 	"a village's notice":                     "alerts MaxNoticeWords MaxNoticeTime",
 	"notices that stand in one village":      "alerts MaxNotices",

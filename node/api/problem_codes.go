@@ -187,7 +187,7 @@ var codesInChinese = map[string]string{
 	"earlier_pending":  alerts.TextOf(ErrEarlierPending).Zh,
 	"no_changes":       "本站不保存更改记录，请到别的派出所或中心查看",
 	"no_inputs":        "本站不管理接入的设备。请到别的派出所或中心办理",
-	"no_undo":          "只能退回规则、辖区、村庄站点和底图各自最近的一次更改。可能有人刚改过，请重新查看更改记录。",
+	"no_undo":          "只能退回规则、辖区、村庄站点和底图各自最近的一次更改。可能有人刚改过，请重新查看审计记录。",
 	"other_station":    "这台设备属于别的站点，请改用那个站点的地址",
 	"takes_away":       "这次更改会去掉一些还在用的内容，所以没有保存。请看过会失去什么，确认后再保存",
 	"too_few_stations": "新片区在线的站点不够，还不能建立。请先让它的更多站点开机联网",

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"context"
+	"hash/maphash"
 	"net/http"
 	"slices"
 	"sync"
@@ -11,6 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/accessline"
+	"hivemesh/node/web/internal/session"
 )
 
 // accessLog keeps who of the staff signed in, exported or changed rights.
@@ -20,9 +22,10 @@ type accessLog interface {
 	ListedAsStaff(alerts.PersonID) bool
 }
 
-// loggedOperations get a line when they succeed or are forbidden. So does every operation that returns a file.
+// loggedOperations get a line when they succeed or are forbidden. So does every operation that returns a file,
+// and watchNumbers logs any answer with many telephone numbers.
 var loggedOperations = map[string]accessline.Kind{
-	signOutID: accessline.SignOut, accessLogID: accessline.Log, "end-access": accessline.Rights, "list-people": accessline.Export,
+	signOutID: accessline.SignOut, accessLogID: accessline.Log, "end-access": accessline.Rights,
 
 	"invite-person": accessline.Invitation, "print-slips": accessline.Invitation, "void-slips": accessline.Invitation,
 	"add-push-address": accessline.Invitation,
@@ -49,16 +52,18 @@ type accessNotes struct {
 	registry PeopleRegistry
 	cards    *cardIssuer
 	now      func() time.Time
+	seed     maphash.Seed
 
-	mu        sync.Mutex
-	signedOut map[string]bool   // devices of the staff
-	refusedOn map[string]string // the last day, by such a device and the problem
+	mu         sync.Mutex
+	signedOut  map[string]bool      // devices of the staff
+	refusedOn  map[string]string    // the last day, by such a device and the problem
+	exportedAt map[uint64]time.Time // by a hash of who got which numbers
 }
 
 func newAccessNotes(p *parts) *accessNotes {
 	return &accessNotes{
 		log: p.accessLog, county: p.county, registry: p.registry, cards: p.cards, now: p.now,
-		signedOut: map[string]bool{}, refusedOn: map[string]string{},
+		signedOut: map[string]bool{}, refusedOn: map[string]string{}, exportedAt: map[uint64]time.Time{}, seed: maphash.MakeSeed(),
 	}
 }
 
@@ -88,7 +93,39 @@ func (a *accessNotes) during(ctx context.Context, c *call, in any) context.Conte
 	})
 }
 
+// invited writes l as an invitation of whom. It names the public side too: who invites can act in that person's name.
+func (a *accessNotes) invited(l accessline.Line, whom alerts.PersonID) {
+	if a.log == nil {
+		return
+	}
+	p, _ := a.county.Person(whom)
+	kiosk, _ := kioskStation(whom)
+	l.Kind, l.Whom, l.Homes = accessline.Invitation, whom, []alerts.StationID{cmp.Or(kiosk, p.Home)}
+	a.write(l)
+}
+
+// invitedBy returns whom a request that succeeded has invited.
+func invitedBy(who *session.Principal, in, out any) []alerts.PersonID {
+	switch in := in.(type) {
+	case *personPath:
+		if _, invites := out.(*invitationOutput); invites {
+			return []alerts.PersonID{in.Person}
+		}
+	case *pushAddressInput:
+		if in.Person != who.Person {
+			return []alerts.PersonID{in.Person}
+		}
+	case *printSlipsInput:
+		return slices.Compact(slices.Sorted(slices.Values(in.Body.People)))
+	}
+	return nil
+}
+
+// write leaves out the address of somebody of the public side.
 func (a *accessNotes) write(l accessline.Line) {
+	if _, known := a.county.Person(l.Who); known && !a.staff(l.Who) {
+		l.From = ""
+	}
 	l.Result = cmp.Or(l.Result, accessline.OK)
 	if p, known := a.county.Person(l.Who); known && !slices.Contains(l.Homes, p.Home) {
 		l.Homes = append(slices.Clone(l.Homes), p.Home)
@@ -112,6 +149,14 @@ func (a *accessNotes) after(ctx context.Context, c *call, operation string, in, 
 	}
 	if _, file := out.(*fileOutput); file {
 		l.Kind = accessline.Export
+	}
+	c.exported = l.Kind == accessline.Export
+	if invited := invitedBy(c.who, in, out); p == nil && invited != nil {
+		l.Who = c.who.Person
+		for _, whom := range invited {
+			a.invited(l, whom)
+		}
+		return
 	}
 	switch in := in.(type) {
 	case *signInInput:
@@ -242,7 +287,7 @@ func (a *accessNotes) enrolled(l accessline.Line, f *api.EnrolRequest, out any) 
 		a.wrongCode(l)
 	case done == nil:
 		a.write(l)
-	case !alerts.PublicSide(done.Body.Session.Person.Roles):
+	default:
 		l.Who = done.Body.Session.Person.ID
 		a.write(l)
 	}

@@ -17,6 +17,7 @@ import (
 	"hivemesh/node/internal/county/rights"
 	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/web/internal/disclose"
+	"hivemesh/node/web/internal/session"
 )
 
 const (
@@ -29,7 +30,10 @@ const (
 	maxAccessLines   = 500
 )
 
-// accessServer searches the logs of access of all posts and centres.
+// passedLinesRate is how often one box may pass lines on. A stolen one must not fill a post's disk.
+var passedLinesRate = session.Rate{PerSecond: 1. / 10, Burst: 60}
+
+// accessServer searches the logs of access of all posts and centres, and takes the lines of villages' boxes.
 type accessServer struct {
 	log        accessLog // nil: this station keeps none
 	members    Members
@@ -37,10 +41,11 @@ type accessServer struct {
 	responders Responders
 	phones     Phones // nil: no other station can be asked
 	views      *disclose.Views
+	attempts   *attemptLimits
 }
 
 func newAccessServer(p *parts) *accessServer {
-	return &accessServer{p.accessLog, p.members, p.county, p.responders, p.phones, p.views}
+	return &accessServer{p.accessLog, p.members, p.county, p.responders, p.phones, p.views, p.attempts}
 }
 
 func (s *accessServer) routes(r *router) {
@@ -96,6 +101,7 @@ type accessQuestion struct {
 type accessExchange struct {
 	Question *accessQuestion   `json:"access_log,omitempty"`
 	Found    *accessline.Found `json:"found,omitempty"`
+	accessline.Passed
 }
 
 // question also returns, for each station, the number of the last line that earlier pages showed.
@@ -200,19 +206,37 @@ func (s *accessServer) ask(ctx context.Context, st api.StationInfo, q accessQues
 	return source
 }
 
-// answer answers another post or centre; false if the request is not a search of the log.
+// answer answers another station; false if the request is not about the log.
 func (s *accessServer) answer(from alerts.StationID, request []byte) ([]byte, bool) {
 	var asked, a accessExchange
-	if json.Unmarshal(request, &asked) != nil || asked.Question == nil {
+	if json.Unmarshal(request, &asked) != nil || asked.Question == nil && asked.Lines == nil {
 		return nil, false
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), accessSearchTime)
 	defer cancel()
-	if asker, member := s.members.Issuer(from); member && asker.Kind.Trusted() {
+	switch asker, member := s.members.Issuer(from); {
+	case !member:
+	case asked.Question == nil:
+		a.Taken = s.take(from, asked.Lines)
+	case asker.Kind.Trusted():
 		a.Found = s.searchHere(ctx, *asked.Question)
 	}
 	answer, _ := json.Marshal(a) // it was read from JSON
 	return answer, true
+}
+
+// take writes a box's lines under its id, since they are worth no more than its word.
+func (s *accessServer) take(box alerts.StationID, lines []accessline.Line) bool {
+	if s.log == nil || !s.members.Self().Kind.Trusted() || s.attempts.take(time.Now(), attempt{"lines", string(box), passedLinesRate}) > 0 {
+		return false
+	}
+	for _, l := range lines {
+		if l.Passes() {
+			l.From, l.Gained, l.Lost = string(box), nil, nil
+			s.log.Write(l)
+		}
+	}
+	return true
 }
 
 // searchHere returns nil if this station cannot tell. A line belongs to the areas of the people whom it concerns, wherever they

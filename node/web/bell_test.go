@@ -144,7 +144,10 @@ func TestWhichDeviceAPushAddressBelongsTo(t *testing.T) {
 		admin := v.deskToken("hancun-post", "admin")
 		v.wantProblem("with a password", v.post("hancun-post", volunteersBell+"/addresses", v.deskToken("hancun-post", "volunteer"), nil), "forbidden")
 		_, phone := v.enrolled("hancun-post", "admin", "volunteer")
+		log := &linesWritten{}
+		v.ports["hancun-post"].server.router.notes.log = log
 		first, second, given := v.newAddress(phone), v.newAddress(phone), v.newAddress(v.deskToken("hancun-post", "dispatcher"))
+		log.since(t, "add-push-address dispatcher>volunteer 0;")
 		if first.Device != second.Device || first.Topic == second.Topic || !strings.HasPrefix(given.Device, "ntfy:") {
 			t.Errorf("devices %s, %s and %s", first.Device, second.Device, given.Device)
 		}

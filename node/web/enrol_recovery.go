@@ -12,6 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/sheet"
 )
 
@@ -28,6 +29,7 @@ type recoveryServer struct {
 	access      *access.Service
 	cards       *cardIssuer
 	invitations *invitations
+	notes       *accessNotes
 	demo        bool
 	text        func(phone, text string) error // nil: this station has no modem
 	now         func() time.Time
@@ -38,7 +40,7 @@ type recoveryServer struct {
 func newRecoveryServer(p *parts) *recoveryServer {
 	return &recoveryServer{
 		county: p.county, registry: p.registry, attempts: p.attempts, access: p.access, cards: p.cards, invitations: p.invitations,
-		demo: p.demo, text: p.text, now: p.now, background: p.background, log: p.log,
+		notes: p.notes, demo: p.demo, text: p.text, now: p.now, background: p.background, log: p.log,
 	}
 }
 
@@ -80,6 +82,7 @@ func (s *recoveryServer) textInvitation(phone string) {
 	}
 	codes, err := s.access.Invitations.Invite(who, bySMS, s.now())
 	if err == nil {
+		s.notes.invited(accessline.Line{What: "invite-by-text"}, who)
 		err = s.text(phone, "【蜂巢】点开链接，重新登录巡防页面（24小时内有效，勿转发）："+s.invitations.link(s.invitations.enrolStation(who), codes))
 	}
 	if err != nil {

@@ -69,6 +69,7 @@ type parts struct {
 	files          *staticFiles
 	decisions      *decisions
 	recorder       *readRecorder
+	notes          *accessNotes
 	phoneDirectory *phoneDirectory
 	cards          *cardIssuer
 	starter        *sessionStarter
@@ -99,5 +100,5 @@ func (p *parts) buildShared(closed context.Context, hub *live.Hub, station write
 	p.intake = station.Intake().Through(p.tracked)
 	p.decisions, p.recorder, p.registers = newDecisions(p), newReadRecorder(p), newRegisterWriter(p)
 	p.phoneDirectory, p.cards, p.starter, p.keys = newPhoneDirectory(p), newCardIssuer(p), newSessionStarter(p), newSecurityKeys(p)
-	p.passwords, p.invitations = newPasswords(p), newInvitations(p)
+	p.passwords, p.invitations, p.notes = newPasswords(p), newInvitations(p), newAccessNotes(p)
 }

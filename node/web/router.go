@@ -40,6 +40,7 @@ type call struct {
 	arrived time.Time // when its header was read
 
 	newDevice bool // it has signed in with a card that this station had not seen
+	exported  bool // the log of access has it as an export already
 }
 
 type callKey struct{}
@@ -78,7 +79,7 @@ func newRouter(p *parts) *router {
 	rt := &router{
 		members: p.members, sessions: p.sessions, rateLimits: p.rateLimits, site: p.site, problems: p.problems, webRoot: p.webRoot,
 		now: p.now, metrics: p.metrics, log: p.log, mux: http.NewServeMux(), plainHTTP: map[string]bool{},
-		bodyLimits: map[string]int64{}, notes: newAccessNotes(p), files: p.files, compressed: map[string]bool{},
+		bodyLimits: map[string]int64{}, notes: p.notes, files: p.files, compressed: map[string]bool{},
 	}
 	rt.api, rt.handler = newAPI(rt.mux, p.health.Mesh().Version), rt.instrumented(rt.guard())
 	rt.mux.HandleFunc("/v1/", noRoute(rt.mux))
@@ -87,7 +88,7 @@ func newRouter(p *parts) *router {
 
 // add registers an operation with its authorization.
 func add[I, O any](rt *router, need authLevel, op huma.Operation, h func(context.Context, *call, *I) (*O, error)) {
-	op.Middlewares = huma.Middlewares{rt.authenticate(need, op.OperationID)}
+	op.Middlewares = huma.Middlewares{rt.authenticate(need, op.OperationID), rt.notes.watchNumbers}
 	op.Responses = map[string]*huma.Response{"default": {
 		Description: "A problem document (RFC 9457)",
 		Content: map[string]*huma.MediaType{"application/problem+json": {

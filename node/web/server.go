@@ -14,6 +14,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/access"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/host/accessline"
 	"hivemesh/node/internal/inputs/plainhttp"
 	"hivemesh/node/web/internal/bulletin"
 	"hivemesh/node/web/internal/disclose"
@@ -157,6 +158,9 @@ func New(cfg Config) *Server {
 		Incidents: st, County: st, Presence: st, Colleagues: cfg.Colleagues, Views: p.views,
 		Sessions: p.sessions, Limits: p.rateLimits, DevicesOf: cfg.Access.Devices.Of, Now: cfg.Now, KnownTime: cfg.Clock.KnownTime,
 		Registry: cfg.Registry, BadInput: p.metrics.bad,
+		Gave: func(who alerts.PersonID, numbers []uint64) {
+			p.notes.gave(accessline.Line{What: "live", Who: who}, numbers)
+		},
 	})
 	closed, endWaits := context.WithCancel(context.Background())
 	s.endWaits = endWaits
@@ -224,7 +228,8 @@ func (s *Server) LocalPresence() api.Presence { return s.hub.LocalPresence() }
 // alarm are not counted.
 func (s *Server) Reachable(a api.ForecastQuery) []int { return s.hub.Reachable(a) }
 
-// AnswerInvitation answers a post or centre at which a phone uses an invitation of this station, or which searches its log of access.
+// AnswerInvitation answers a post or centre at which a phone uses an invitation of this station, or which searches its log of access,
+// and a box that has lines for that log.
 func (s *Server) AnswerInvitation(from alerts.StationID, request []byte) []byte {
 	if answer, asked := s.accessLog.answer(from, request); asked {
 		return answer

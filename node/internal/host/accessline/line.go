@@ -43,19 +43,30 @@ type Line struct {
 	Result string    `json:"result" doc:"ok, code_asked after a right password, or the code of the problem"`
 
 	Who    alerts.PersonID    `json:"who,omitempty" doc:"who acted, or whose login was tried"`
-	From   string             `json:"from,omitempty" doc:"the client's address; of IPv6, its /64 network"`
-	Whom   alerts.PersonID    `json:"whom,omitempty" doc:"the member of the staff whom it concerns"`
+	From   string             `json:"from,omitempty" doc:"the client's address; of IPv6, its /64 network; or the id of the village's box that passed the line on"`
+	Whom   alerts.PersonID    `json:"whom,omitempty" doc:"the member of the staff whom it concerns, or whoever was invited"`
 	Public int                `json:"public,omitempty" doc:"how many people of the public side it concerns; they are not named"`
 	Homes  []alerts.StationID `json:"homes,omitempty" doc:"where these people belonged then, which decides who may read the line"`
 	Gained []alerts.Role      `json:"gained,omitempty"`
 	Lost   []alerts.Role      `json:"lost,omitempty"`
 
 	Times int       `json:"times,omitempty" doc:"the line stands for this many that were not written singly"`
-	Since time.Time `json:"since,omitzero" doc:"when the first of them happened, or the command ran"`
+	Since time.Time `json:"since,omitzero" doc:"when the first of them happened, the command ran, or it happened at the box"`
 }
 
 // Failed reports whether the line is about a failure.
 func (l Line) Failed() bool { return l.Result != OK && l.Result != CodeAsked }
+
+// Passes reports whether a village's box passes the line to a post or centre.
+func (l Line) Passes() bool {
+	return l.Result == OK && (l.Kind == Invitation || l.Kind == Enrolment || l.Kind == Export)
+}
+
+// Passed is a box's request to a post or centre, and without lines the answer.
+type Passed struct {
+	Lines []Line `json:"access_lines,omitempty"`
+	Taken bool   `json:"taken,omitempty"`
+}
 
 // Query selects lines of one station.
 type Query struct {

@@ -83,7 +83,7 @@ func OfStations(c County, before, after []alerts.ListedStation) []api.Loss {
 		x.add(api.Loss{
 			Kind: "station", ID: strings.Join(ids, ","),
 			What: alerts.Textf("删除 %d 个村庄站点：%s。没有人的家在那里", "%d villages or stations are removed: %s. They are nobody's home", len(ids), alerts.SomeStations(names)),
-			Do:   alerts.Textf("删错了，可在“更改记录”里退回一步", "a removal can be taken back in the history of changes"),
+			Do:   alerts.Textf("删错了，可在“审计记录”里退回一步", "a removal can be taken back in the history of changes"),
 		})
 	}
 	return x.list // no incident depends on the list

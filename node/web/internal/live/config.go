@@ -31,6 +31,8 @@ type Config struct {
 
 	Registry prometheus.Registerer
 	BadInput func(code string) // counts a refused handshake or frame
+
+	Gave func(to alerts.PersonID, numbers []uint64) // is told of a frame to the staff with many telephone numbers; it must not block
 }
 
 // Incidents are the station's incidents and their changes. web.Station documents the methods of this and the next two.

@@ -6,6 +6,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/web/internal/disclose"
+	"hivemesh/node/web/internal/numbers"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -139,6 +140,20 @@ func (h *Hub) alarmFrameLocked(w *session.Principal, class string, e *encoded, a
 		e.alarm[key] = out
 	}
 	return out
+}
+
+// incidentItemLocked is an incident's frame on its way to w. No other frame has telephone numbers.
+func (h *Hub) incidentItemLocked(w *session.Principal, f *frame, tail string) item {
+	if alerts.PublicSide(w.Roles) {
+		return item{f, tail}
+	}
+	if f.numbers == nil {
+		f.numbers = numbers.In([]uint64{}, f.body)
+	}
+	if own := numbers.In(nil, tail); len(f.numbers)+len(own) >= numbers.Many {
+		h.gave(w.Person, append(own, f.numbers...))
+	}
+	return item{f, tail}
 }
 
 // actionsTailLocked is the end of an incident frame for w. It is cached, since most people with the same roles may do

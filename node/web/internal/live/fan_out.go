@@ -255,7 +255,7 @@ func (h *Hub) appendIncidentLocked(s *socket, u newState, items []item) []item {
 	}
 	if f := h.stateFrameLocked(s, class, u.encoded); f != nil {
 		h.shown.add(i.ID, s.slot)
-		items = append(items, item{f, h.actionsTailLocked(s.who, class, u.encoded) + u.tail})
+		items = append(items, h.incidentItemLocked(s.who, f, h.actionsTailLocked(s.who, class, u.encoded)+u.tail))
 	}
 	return items
 }

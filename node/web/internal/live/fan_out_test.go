@@ -10,6 +10,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/web/internal/numbers"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -145,4 +146,25 @@ func BenchmarkFan(b *testing.B) {
 		h.applyChanges()
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/n, "ns/socket")
+}
+
+func TestAFrameWithManyNumbersIsToldOfWhenItGoesToTheStaff(t *testing.T) {
+	st := newStubStation()
+	st.rules.Moves[alerts.KindNote] = st.rules.Moves[alerts.KindRaised]
+	h, in, told := stillHub(st), st.raise(1), map[alerts.PersonID]int{}
+	h.gave = func(to alerts.PersonID, found []uint64) { told[to] = len(found) }
+	for n := 1; n <= numbers.Many; n++ {
+		if len(told) > 0 {
+			t.Fatalf("told of %v", told)
+		}
+		st.put(in, "villager", &alerts.Note{Words: fmt.Sprint("请打 ", 13700000100+n)})
+		st.record()
+		for person, role := range map[alerts.PersonID]alerts.Role{"desk": alerts.Dispatcher, "villager": alerts.Volunteer} {
+			s := &socket{who: &session.Principal{Listener: alerts.Listener{Subject: alerts.Subject{Person: person, Roles: []alerts.Role{role}}}}}
+			h.appendIncidentLocked(s, newState{encoded: h.encodedLocked(st.views[in])}, nil)
+		}
+	}
+	if len(told) != 1 || told["desk"] != numbers.Many {
+		t.Errorf("told of %v", told)
+	}
 }

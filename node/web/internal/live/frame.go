@@ -28,6 +28,7 @@ type frame struct {
 	alarmOf  string // for an alarm: the topic of its incident's frames
 	body     []byte
 	whole    func() *frame // for a patch: the frame to send instead if one before it is dropped
+	numbers  []uint64      // the telephone numbers in body; nil: not looked for yet. Under Hub.mu
 }
 
 // item is one entry of a socket's queue.

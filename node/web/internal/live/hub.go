@@ -47,6 +47,7 @@ type Hub struct {
 	knownTime   func() (time.Time, bool)
 	clock       *agreedtime.Clock // converts the times of positions and stations, which are this machine's
 	badInput    func(code string)
+	gave        func(alerts.PersonID, []uint64)
 	sessions    *session.Store
 	rateLimits  *session.Limits // requests and frames used by each session
 	metrics     *metrics
@@ -123,7 +124,7 @@ func New(cfg Config) *Hub {
 // newStillHub returns a hub that does not watch the station yet.
 func newStillHub(cfg Config) *Hub {
 	h := &Hub{
-		incidents: cfg.Incidents, county: cfg.County, presence: cfg.Presence, colleagues: cfg.Colleagues, views: cfg.Views,
+		incidents: cfg.Incidents, county: cfg.County, presence: cfg.Presence, colleagues: cfg.Colleagues, views: cfg.Views, gave: cfg.Gave,
 		sessions: cfg.Sessions, rateLimits: cfg.Limits, devicesOf: cfg.DevicesOf, now: cfg.Now, knownTime: cfg.KnownTime, clock: agreedtime.New(cfg.Now), badInput: cfg.BadInput,
 		inbox: newInbox(), done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
 		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}}, places: placeIndex{}, withheld: newWithheld(),

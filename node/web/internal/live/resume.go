@@ -156,5 +156,5 @@ func (h *Hub) appendHistoryLocked(s *socket, b alerts.IncidentHeader, at api.Cur
 	}
 	// i may be newer than b, and the client may leave before it gets what it had seen already.
 	at = at.WithSeen(api.IncidentCursor(i)).WithSeen(all.after[i.Cell].Furthest())
-	return append(items, item{f, h.actionsTailLocked(s.who, class, h.encodedLocked(i)) + cursorTail(at)})
+	return append(items, h.incidentItemLocked(s.who, f, h.actionsTailLocked(s.who, class, h.encodedLocked(i))+cursorTail(at)))
 }

@@ -1149,7 +1149,7 @@ export type ServerFrame =
 export interface AccessLineView {
   at: string;
   /**
-   * the client's address; of IPv6, its /64 network
+   * the client's address; of IPv6, its /64 network; or the id of the village's box that passed the line on
    */
   from?: string;
   gained?: string[];
@@ -1182,7 +1182,7 @@ export interface AccessLineView {
    */
   result: string;
   /**
-   * when the first of them happened, or the command ran
+   * when the first of them happened, the command ran, or it happened at the box
    */
   since?: string;
   /**
@@ -1206,7 +1206,7 @@ export interface AccessLineView {
    */
   who_name?: string;
   /**
-   * the member of the staff whom it concerns
+   * the member of the staff whom it concerns, or whoever was invited
    */
   whom?: string;
   whom_name?: string;
