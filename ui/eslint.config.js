@@ -9,7 +9,7 @@ import svelteConfig from './svelte.config.js';
 const layers = [
   'styles', 'lib/browser', 'lib/time', 'lib/api', 'lib/geo', 'lib/incident', 'words',
   'lib/sound', 'lib/session', 'lib/county', 'lib/outbox', 'lib/duty', 'lib/desk', 'lib/talk',
-  'parts', 'map', 'bulletin', 'team', 'pages', 'worker',
+  'parts', 'map', 'bulletin', 'team', 'audit', 'pages', 'worker',
 ];
 
 const namesIn = (folder) => readdirSync(new URL(folder, import.meta.url)).filter((name) => !name.startsWith('.'));

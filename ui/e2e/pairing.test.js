@@ -177,7 +177,7 @@ test('a box is paired by its code, reset, and paired with another village', { ti
   await click('完成');
   await admin.getByRole('article', { name: '张永' }).getByRole('button', { name: '更换或清退' }).waitFor();
   await shot(admin, 'moved');
-  await click('更改记录');
+  await click('审计记录');
   await admin.getByText('重置了辛屯村站的设备').waitFor();
   assert.deepEqual(failures, []);
 });

@@ -88,11 +88,11 @@ test('a waiting change is named after a reload, and shows when it is recorded', 
   await press('保存修改');
   await page.getByText('已生效').waitFor();
 
-  await page.route(/ChangesPart/, (route) => route.abort());
-  await press('更改记录');
+  await page.route(/AuditPart/, (route) => route.abort());
+  await press('审计记录');
   await page.getByText(/这一页没能打开/).waitFor();
   await shot(page, 'offline');
-  await page.unroute(/ChangesPart/);
+  await page.unroute(/AuditPart/);
   await press('刷新');
   await page.getByText(/李一/).filter({ visible: true }).first().waitFor();
 });

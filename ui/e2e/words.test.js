@@ -229,8 +229,9 @@ inSmallCounty((seats) => {
     const tab = (name) => page.getByRole('navigation').getByRole('button', { name, exact: true }).click();
     await tab('查找');
     await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: '导出 CSV' }).click()]);
-    await tab('访问日志');
-    const rows = page.getByRole('region', { name: '访问日志' }).locator('tbody tr');
+    await tab('审计记录');
+    const rows = page.getByRole('region', { name: '审计记录' }).getByRole('article');
+    await page.getByRole('combobox', { name: '类型' }).selectOption({ label: '全部访问日志' });
     await rows.filter({ hasText: '添加人员' }).first().waitFor();
     await page.getByText(/已查：.*韩村/).waitFor();
     assert.doesNotMatch((await rows.allTextContents()).join(), /[a-z]|其他操作/);
@@ -240,7 +241,8 @@ inSmallCounty((seats) => {
     await page.getByLabel('姓名或来源地址').fill('金');
     await page.keyboard.press('Enter');
     await rows.filter({ hasText: '添加人员' }).first().waitFor({ state: 'detached' });
-    assert.match(await rows.first().textContent(), /金.*导出.*警情列表.*成功.*127\.0\.0\.1/s);
+    await page.getByText(/已查：.*韩村/).waitFor();
+    assert.match(await rows.first().textContent(), /金.*导出.*警情列表.*127\.0\.0\.1/s);
     assert.match(await rows.last().textContent(), /金.*导出.*月报表/s);
   });
 });

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Category, Client, Grids, HistoryIncident, HistoryPage, Report, StationInfo, Tally, VillageMonth, VillageReport } from './types';
+  import Audit from '../../audit/Audit.svelte';
   import type { Cell, Coded } from '../../lib/api/api';
   import { has, type Session } from '../../lib/session/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
@@ -10,18 +11,16 @@
   import { say } from '../../words/words.svelte';
   import { reason } from './reason';
   import EraseTexts from './EraseTexts.svelte';
-  import AccessLog from './AccessLog.svelte';
   import Figures from './Figures.svelte';
   import Filters from './Filters.svelte';
   import IncidentTable from './IncidentTable.svelte';
   import Month from './Month.svelte';
   import Printed from './Printed.svelte';
-  import Reads from './Reads.svelte';
   import { coveragePath, figuresPath, findPath, nothing, spanOf, type Asked } from './query';
 
   const { client, session }: { client: Client; session: Session } = $props();
 
-  let view = $state<'month' | 'find' | 'figures' | 'reads' | 'access'>('month');
+  let view = $state<'month' | 'find' | 'figures' | 'audit'>('month');
   let asked = $state<Asked>({ ...nothing });
   let shown = $state<Asked>({ ...nothing }); // the filters of the last request
   let incidents = $state.raw<HistoryIncident[]>([]);
@@ -105,8 +104,7 @@
     <button type="button" aria-pressed={view === 'find'} onclick={() => (view = 'find')}>{say('history.find')}</button>
     <button type="button" aria-pressed={view === 'figures'} onclick={() => (view = 'figures')}>{say('history.figures')}</button>
     {#if has(session.person, ['auditor', 'admin'])}
-      <button type="button" aria-pressed={view === 'reads'} onclick={() => (view = 'reads')}>{say('reads.title')}</button>
-      <button type="button" aria-pressed={view === 'access'} onclick={() => (view = 'access')}>{say('access.title')}</button>
+      <button type="button" aria-pressed={view === 'audit'} onclick={() => (view = 'audit')}>{say('audit.title')}</button>
     {/if}
   </nav>
   <span class="name">{session.person?.name}</span>
@@ -123,10 +121,8 @@
   {#if cut}<p role="alert" class="notice">{say('history.file.cut', { name: cut })}</p>{/if}
   {#if view === 'month'}
     {#if named}<Month {client} {session} {categories} {tallies} {stations} {grids} />{/if}
-  {:else if view === 'reads'}
-    <Reads {client} {stations} />
-  {:else if view === 'access'}
-    <AccessLog {client} />
+  {:else if view === 'audit'}
+    <Audit {client} {stations} />
   {:else if view === 'find'}
     <div class="files">
       <button type="button" onclick={() => save(findPath(shown, '', '.csv'), 'history.csv')}>{say('history.file', { kind: 'CSV' })}</button>

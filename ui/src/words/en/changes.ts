@@ -1,9 +1,8 @@
 import type { zhChanges } from '../zh/changes';
 
 export const enChanges: Record<keyof typeof zhChanges, string> = {
-  'changes.tab': 'Changes',
-  'changes.title': 'Who changed what, and when',
-  'changes.of': 'Show',
+  'changes.tab': 'Audit',
+  'changes.title': 'Who read and changed what',
   'changes.of.all': 'All changes',
   'changes.of.people': 'People',
   'changes.of.stations': 'Villages and stations',
@@ -11,11 +10,8 @@ export const enChanges: Record<keyof typeof zhChanges, string> = {
   'changes.of.territory': 'Territory',
   'changes.of.map': 'Base map',
   'changes.of.other': 'Other',
-  'changes.none': 'Nothing has been changed yet.',
   'changes.deleted': 'A deleted person',
   'changes.rest': 'Show {n} more',
-  'changes.earlier': 'Earlier changes',
-  'changes.back': 'A step back',
   'changes.undo': 'One step back',
   'changes.undo.title': '{subject}: one step back',
   'changes.undo.means': 'This is what will change. The step is listed as a change of its own, and can be taken back too.',

@@ -1,8 +1,7 @@
 // The history of changes, and the step back.
 export const zhChanges = {
-  'changes.tab': '更改记录',
-  'changes.title': '谁在什么时候改了什么',
-  'changes.of': '只看',
+  'changes.tab': '审计记录',
+  'changes.title': '谁看了什么、改了什么',
   'changes.of.all': '全部更改',
   'changes.of.people': '人员',
   'changes.of.stations': '村庄站点',
@@ -10,11 +9,8 @@ export const zhChanges = {
   'changes.of.territory': '辖区',
   'changes.of.map': '底图',
   'changes.of.other': '其他',
-  'changes.none': '还没有更改。',
   'changes.deleted': '已删除的人员',
   'changes.rest': '展开其余 {n} 项',
-  'changes.earlier': '更早的更改',
-  'changes.back': '退回',
   'changes.undo': '退回一步',
   'changes.undo.title': '把{subject}退回一步',
   'changes.undo.means': '退回后会有下面的变化。退回本身也记为一次更改，可以再退回。',

@@ -84,5 +84,5 @@ export const zhMap = {
   'basemap.refused': '底图没有改动',
   'basemap.again': '上面的对比已经更新。仍要换成新的底图，请再点一次“启用”。',
   'basemap.end': '停用这张底图',
-  'basemap.end.means': '所有屏幕回到示意图，到场时间改按直线距离估算。报警和人员不受影响。在“更改记录”里可以退回。',
+  'basemap.end.means': '所有屏幕回到示意图，到场时间改按直线距离估算。报警和人员不受影响。在“审计记录”里可以退回。',
 } as const;

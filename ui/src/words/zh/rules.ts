@@ -105,7 +105,7 @@ export const zhRules = {
   'rules.save.title': '核对这些修改',
   'rules.save.same': '各项设置与现行规则相同。',
   'rules.save.looking': '正在核对影响…',
-  'rules.save.means': '保存后全县各站点即按新规则执行。可在“更改记录”里退回上一版。',
+  'rules.save.means': '保存后全县各站点即按新规则执行。可在“审计记录”里退回上一版。',
   'rules.save': '保存并生效',
   'rules.save.anyway': '知道影响，仍然保存',
   'rules.save.more': '没有保存：受影响的人或事刚刚有了变化，请再看一遍。',
