@@ -53,7 +53,7 @@
       </optgroup>
     </select>
   </label>
-  <label>{say('access.words')} <input type="search" maxlength="64" bind:value={form.q} /></label>
+  <label>{say('access.words')} <input type="search" size="12" maxlength="64" bind:value={form.q} /></label>
   <label>{say('reads.from')} <input type="date" bind:value={form.from} /></label>
   <label>{say('reads.to')} <input type="date" min={form.from} bind:value={form.to} /></label>
   <label class="tick"><input type="checkbox" bind:checked={form.failed} /> {say('access.failed')}</label>
@@ -124,7 +124,7 @@
     flex: 0 0 7.5em;
   }
   article > div {
-    flex: 1 1 16em;
+    flex: 1 1 11em;
   }
   article > time {
     flex-basis: auto;

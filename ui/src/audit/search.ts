@@ -18,6 +18,7 @@ const maxRequests = 20;
 /** What an admin does at a box is a change too, which names the box. */
 const atBox = /^(get-box-(status|log|bundle)|restart-box|set-box-devices)$/;
 
+const timeOf = (e?: Entry): number => (e ? Date.parse(e.at) : -Infinity);
 const query = (of: object): string => new URLSearchParams(Object.entries(of).flatMap(([key, value]) => (value ? [[key, String(value)]] : []))).toString();
 
 export class Search {
@@ -51,9 +52,8 @@ export class Search {
       if ((requests += empty.length) > maxRequests) return;
       await Promise.all(empty.map(([source, s]) => this.#fetch(source, s.next ?? '').then((page) => this.#open.set(source, page), (e) => this.#fail(source, e))));
       if (empty.length) continue;
-      const heads = [...this.#open.values()].map((s) => s.rest).filter((rest) => rest.length);
-      const entry = heads.reduce((a, b) => (Date.parse(b[0]!.at) > Date.parse(a[0]!.at) ? b : a)).shift()!;
-      if (this.#shows(entry)) this.entries.push(entry);
+      const entry = [...this.#open.values()].reduce((a, b) => (timeOf(b.rest[0]) > timeOf(a.rest[0]) ? b : a)).rest.shift();
+      if (entry && this.#shows(entry)) this.entries.push(entry);
     }
   }
 

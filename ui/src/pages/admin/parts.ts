@@ -26,7 +26,7 @@ export const parts: Part[] = [
   { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./speaker/SpeakerPart.svelte') },
   { tab: 'inputs.tab', title: 'inputs.title', load: () => import('./inputs/InputsPart.svelte') },
   { tab: 'upgrade.tab', title: 'upgrade.title', load: () => import('./upgrades/UpgradesPart.svelte') },
-  { tab: 'changes.tab', title: 'changes.title', load: () => import('./changes/AuditPart.svelte') },
+  { tab: 'changes.tab', title: 'audit.title', load: () => import('./changes/AuditPart.svelte') },
 ];
 
 /** The fragment of the page's address that names a tab. */

@@ -2,7 +2,6 @@ import type { zhChanges } from '../zh/changes';
 
 export const enChanges: Record<keyof typeof zhChanges, string> = {
   'changes.tab': 'Audit',
-  'changes.title': 'Who read and changed what',
   'changes.of.all': 'All changes',
   'changes.of.people': 'People',
   'changes.of.stations': 'Villages and stations',

@@ -1,7 +1,6 @@
 // The history of changes, and the step back.
 export const zhChanges = {
   'changes.tab': '审计记录',
-  'changes.title': '谁看了什么、改了什么',
   'changes.of.all': '全部更改',
   'changes.of.people': '人员',
   'changes.of.stations': '村庄站点',
