@@ -105,12 +105,10 @@ func (a *accessNotes) invited(l accessline.Line, whom alerts.PersonID) {
 }
 
 // invitedBy returns whom a request that succeeded has invited.
-func invitedBy(who *session.Principal, in, out any) []alerts.PersonID {
+func invitedBy(who *session.Principal, in any) []alerts.PersonID {
 	switch in := in.(type) {
-	case *personPath:
-		if _, invites := out.(*invitationOutput); invites {
-			return []alerts.PersonID{in.Person}
-		}
+	case *inviteInput:
+		return []alerts.PersonID{in.Person}
 	case *pushAddressInput:
 		if in.Person != who.Person {
 			return []alerts.PersonID{in.Person}
@@ -151,7 +149,7 @@ func (a *accessNotes) after(ctx context.Context, c *call, operation string, in, 
 		l.Kind = accessline.Export
 	}
 	c.exported = l.Kind == accessline.Export
-	if invited := invitedBy(c.who, in, out); p == nil && invited != nil {
+	if invited := invitedBy(c.who, in); p == nil && invited != nil {
 		l.Who = c.who.Person
 		for _, whom := range invited {
 			a.invited(l, whom)
