@@ -40,12 +40,27 @@ func (p PersonID) Revealed(have func(Hash) *Attachment) PersonID {
 	return p
 }
 
+// aliasSalt returns the salt of the attachment that says whose alias p is; zero if there is none.
+func (p PersonID) aliasSalt(have func(Hash) *Attachment) Hash {
+	if h, isAlias := p.HiddenIn(); isAlias {
+		return saltOf(have(h))
+	}
+	return Hash{}
+}
+
+func saltOf(a *Attachment) (salt Hash) {
+	if a != nil {
+		copy(salt[:], a.Salt)
+	}
+	return salt
+}
+
 // revealReporter replaces aliases in the state of a copy of an incident.
 func (i *Incident) revealReporter(have func(Hash) *Attachment) {
 	if _, isAlias := i.RaisedBy.HiddenIn(); !isAlias {
 		return
 	}
-	i.Alias, i.RaisedBy = i.RaisedBy, i.RaisedBy.Revealed(have)
+	i.Alias, i.AliasSalt, i.RaisedBy = i.RaisedBy, i.RaisedBy.aliasSalt(have), i.RaisedBy.Revealed(have)
 	i.Waves, i.Ratings = slices.Clone(i.Waves), slices.Clone(i.Ratings)
 	for k, w := range i.Waves {
 		i.Waves[k].By = w.By.Revealed(have)

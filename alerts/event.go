@@ -69,7 +69,7 @@ type Event struct {
 	At       time.Time // by the maker's clock; shown, but never used for ordering
 	Body     Body
 	Client   string // the device's id for this action, which makes retries idempotent
-	Sealed   []byte // of a raising event: the mark of Rules.MarkSealed, then its ReportLock
+	Sealed   []byte // of a raising event: the mark of Rules.MarkSealed, then its ReportLock or DeviceMark
 }
 
 // Name identifies the event in logs, without any person's name.

@@ -110,6 +110,8 @@ type Incident struct {
 	Caller      *Caller      `json:"-"`
 	// Alias is what the record has instead of RaisedBy; empty: RaisedBy itself. For display only.
 	Alias PersonID `json:"-"`
+	// AliasSalt is the salt of that alias, which its DeviceMark needs. For display only.
+	AliasSalt Hash `json:"-"`
 	// WordsLost are the reporters whose words no station has, and who have not said them again. For display only.
 	WordsLost []PersonID `json:"-"`
 	// KnownRecorded says that everything shown is known to be in the record of a cell that this station does not

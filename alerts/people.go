@@ -41,6 +41,10 @@ type Subject struct {
 	LetIn   time.Time   // when this device was let in, see new_device.go; zero: no limit
 	Visit   *Visit      // of a kiosk or a resident's phone, see visit.go; nil: none
 
+	// OnDevice is the id of an enrolled phone, or of a password's session on the public side; empty: none. See new_device.go.
+	OnDevice string
+	ShutOut  bool // another device of the person has ended this one
+
 	// ReportsFor is the village's station whose incident the report that is being raised becomes, see home.go; empty: none.
 	ReportsFor StationID
 }

@@ -35,7 +35,10 @@ var slipKinds = []Kind{
 // Undoable returns what who can take back in i, the latest last, whatever the time.
 func Undoable(r *Rules, who Subject, i *Incident) []ShownUndo {
 	return slices.DeleteFunc(slipsOf(r, r.asVisitor(who, i), i), func(u ShownUndo) bool {
-		return who.Person.isKiosk() && partyOf(i, u) != ReporterParty // another visitor's, in a merged report
+		if who.Person.isKiosk() {
+			return partyOf(i, u) != ReporterParty // another visitor's, in a merged report
+		}
+		return slices.ContainsFunc(i.MergedIncidents, func(m *Incident) bool { return partyOf(i, u) == MergedParty(m.ID) && r.KeptFromDevice(who, m) })
 	})
 }
 

@@ -31,7 +31,11 @@ const (
 	byHandler    = "the officer who is sent"
 	byKiosk      = "the kiosk"
 	byResident   = "a resident"
+	byImpostor   = "a phone that another person enrolled in her name"
 )
+
+// markerReporter reports from her enrolled phone.
+const markerReporter = "villager-ren"
 
 // markerHandlers are the officers who are sent, each to one incident.
 var markerHandlers = []string{"officer-wang", "officer-ma", "aux-chen"}
@@ -44,6 +48,7 @@ type markedCase struct {
 	name, id, reporter, handler string
 	readers                     readers
 	closed, erased              bool
+	confidential                bool   // a report of the reporter that only her own phone may show
 	visit                       string // the kiosk's session in which it was raised
 }
 
@@ -118,12 +123,34 @@ func (h *markerHunt) as(c *markedCase, who string) writer {
 	if w.who == byResident {
 		form = map[string]any{"resident": strings.Repeat("w", 32)}
 	}
-	w.token = h.signIn(w.at, form)
+	switch w.who {
+	case markerReporter:
+		w.token = h.phoneSession(w.at, "hers")
+	case byImpostor:
+		w.token = h.phoneSession(w.at, "his")
+	default:
+		w.token = h.signIn(w.at, form)
+	}
 	if w.who == byKiosk {
 		c.visit = cmp.Or(c.visit, w.token)
 		w.token = c.visit
 	}
 	return w
+}
+
+// phoneSession returns the token that a card of the reporter would get: the demo county enrols no phones. Both were let in
+// before any report.
+func (h *markerHunt) phoneSession(at, device string) string {
+	now := time.Now()
+	claims, _ := json.Marshal(map[string]any{
+		"v": 1, "person": markerReporter, "way": "card", "device": device, "since": 1, "card": at,
+		"iat": now.Unix(), "exp": now.Add(12 * time.Hour).Unix(), "jti": now.String(),
+	})
+	token, err := h.nodes[at].Sign(claims)
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	return token
 }
 
 func (w writer) word(field string) string {

@@ -122,6 +122,7 @@ type viewer struct {
 	finder
 	at     string
 	form   map[string]any // to sign in; nil: signed out
+	phone  string         // the reporter's device that signs in instead
 	token  string
 	client *http.Client
 }
@@ -150,7 +151,11 @@ func (h *markerHunt) invite() {
 		}
 	}
 	hire(alerts.Dispatcher, "韩村镇", "desk", post, post)
-	add("the reporter", "reporter", xinzhuang, map[string]any{"person": "villager-ren"})
+	add("the reporter", "reporter", xinzhuang, map[string]any{"person": markerReporter})
+	h.viewers[len(h.viewers)-1].phone = "hers"
+	for _, at := range []string{xinzhuang, post} {
+		h.viewers = append(h.viewers, &viewer{finder: finder{byImpostor + " at " + at, "impostor", byImpostor}, at: at, form: map[string]any{}, phone: "his"})
+	}
 	for _, officer := range markerHandlers[:2] {
 		add(officer, "officer", post, map[string]any{"person": officer})
 	}
@@ -172,7 +177,11 @@ func (h *markerHunt) connect(v *viewer) {
 	if v.form == nil {
 		return
 	}
-	v.token = h.signIn(v.at, v.form)
+	if v.phone != "" {
+		v.token = h.phoneSession(v.at, v.phone)
+	} else {
+		v.token = h.signIn(v.at, v.form)
+	}
 	conn, _, err := (&websocket.Dialer{NetDialContext: dial}).DialContext(h.t.Context(), "ws://"+h.configs[v.at].HTTP+"/v1/live", nil)
 	if err == nil {
 		err = conn.WriteJSON(map[string]any{"type": "hello", "token": v.token, "device": fmt.Sprint("device-", len(h.screens))})
@@ -322,6 +331,9 @@ func (h *markerHunt) search(when string) {
 }
 
 func (k *marker) allows(f *finder) bool {
+	if f.group == "impostor" && k.author != byImpostor { // he is taken for her, except in what is confidential
+		return !k.of.confidential && k.allows(&finder{group: "reporter", person: markerReporter})
+	}
 	topic := k.topic()
 	listed := func(topic string) bool { return slices.Contains(strings.Split(k.of.readers[topic], ", "), f.group) }
 	switch {

@@ -129,6 +129,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		quarrel := h.raise("quarrel", villageReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"no","first":"village"}}`)
 		violence := h.raise("violence", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"child"}}`)
 		twice := h.raise("twice", sealedReaders, "villager-ren", `{"category":"domestic_violence"}`)
+		sealed.confidential, violence.confidential, twice.confidential = true, true, true
 		sealed.handler, ordinary.handler, silent.handler = markerHandlers[0], markerHandlers[1], markerHandlers[2]
 		h.play(sealed, talkSteps, alarmSteps)
 		h.play(ordinary, talkSteps, searchSteps, alarmSteps, referralSteps)
@@ -180,6 +181,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		// Whoever took a quarrel leaves. Then a second report tells of blows, and the village loses sight of both.
 		taken := h.raise("taken", villageReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"no","first":"village"}}`)
 		hurt := h.raise("hurt", violenceReaders, "villager-ren", `{"category":"dispute","answers":{"blows":"yes","first":"village"}}`)
+		hurt.confidential = true
 		leaver := h.hire(xinzhuang, "leaver", alerts.Grant{Role: alerts.GridWorker})
 		h.play(taken, []markerStep{{"accepted", leaver, `{}`}})
 		m.must(http.StatusAccepted, post, "/v1/people/"+leaver+"/end", admin, map[string]any{})
@@ -188,7 +190,7 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.play(hurt, []markerStep{{"merged", "disp-li", `{"into":"` + taken.id + `"}`}})
 		time.Sleep(10 * time.Second)
 		h.check("until blows are merged into a quarrel")
-		taken.readers = violenceReaders
+		taken.readers, taken.confidential = violenceReaders, true
 
 		// An alarm that every phone and box has had turns out to be violence at home. A second correction takes nothing back.
 		wrong := h.raise("wrong", ordinaryReaders, "villager-ren", `{"category":"missing"}`)
@@ -198,8 +200,14 @@ func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
 		h.play(wrong, []markerStep{{"corrected", "disp-li", `{"category":"family_violence","place":null}`}})
 		time.Sleep(10 * time.Second)
 		h.check("until it is withdrawn")
-		wrong.readers = sealedReaders
+		wrong.readers, wrong.confidential = sealedReaders, true
 		h.play(wrong, []markerStep{{"corrected", "disp-li", `{"category":"emergency","place":null}`}, {"note", byReporter, `{}`}})
+
+		// The impostor reports in her name, and the desk takes her report for a repetition of his.
+		his := h.raise("his", sealedReaders, byImpostor, `{"category":"family_violence"}`)
+		hers := h.raise("hers", sealedReaders, markerReporter, `{"category":"family_violence"}`)
+		hers.confidential, hers.closed = true, true
+		h.play(hers, talkSteps, []markerStep{{"merged", "disp-li", `{"into":"` + his.id + `"}`}})
 
 		m.must(http.StatusAccepted, post, "/v1/cells", admin, map[string]any{"cell": "east", "townships": []string{"曹家务乡"}, "founders": []string{caojiawu}})
 		time.Sleep(time.Minute)

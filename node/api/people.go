@@ -147,6 +147,8 @@ type HeldIncident struct {
 	Sent     bool
 	Reviewed bool // he asked to reopen it, as a member of a review group
 	Wrote    []HeldText
+
+	Marks []alerts.DeviceMark // of his report, and of those merged into it on which he has given a verdict
 }
 
 // HeldText is what a person wrote in one event.

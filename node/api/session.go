@@ -77,6 +77,7 @@ type SessionBody struct {
 	Card    string           `json:"card,omitempty" doc:"store it, in place of the device's previous card"`
 
 	IdleLocks bool `json:"idle_locks,omitempty" doc:"idle_seconds is the county's own rule: an idle session gets the problem locked, and its page hides"`
+	ShutOut   bool `json:"shut_out,omitempty" doc:"another device of the person has ended this one: it only raises reports and follows its own"`
 }
 
 // FactorSetup is a new second factor (RFC 6238), for the person's authenticator app.

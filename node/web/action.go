@@ -124,7 +124,7 @@ func (s *actionServer) act(ctx context.Context, c *call, in *actionInput) (*subm
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.track(t, c.who.Person)
+	s.tracker.track(t, c.who.Subject)
 	if b, ok := body.(*alerts.Corrected); ok && !t.Again && !s.county.Rules().Confidential(i) {
 		s.intake.Corrected(ctx, i, d.ID, b)
 	}

@@ -25,7 +25,7 @@ func (s *actionServer) checkAction(w *session.Principal, d *action, i *alerts.In
 	if err := s.checkAnswer(w.Subject, d.body, i); err != nil {
 		return err
 	}
-	if err := checkOwnReport(w, d.body, i); err != nil {
+	if err := checkOwnReport(s.county.Rules(), w, d.body, i); err != nil {
 		return err
 	}
 	switch b := d.body.(type) {

@@ -29,6 +29,9 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 		if w != nil && w.Resident && !residentOperations[operation] {
 			w, p = nil, residentRefused()
 		}
+		if w != nil && w.ShutOut && !shutOutOperations[operation] {
+			w, p = nil, shutOutRefused()
+		}
 		if p != nil && p.Code == "locked" {
 			rt.noteLocked(c, now)
 		}

@@ -141,7 +141,7 @@ func (s *bulletinServer) post(ctx context.Context, c *call, in *noticeInput) (*s
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.track(t, who.Person)
+	s.tracker.track(t, who)
 	return s.tracker.respond(ctx, c, in.Prefer, t)
 }
 
@@ -181,7 +181,7 @@ func (s *bulletinServer) withdraw(ctx context.Context, c *call, in *withdrawalIn
 	if err != nil {
 		return nil, err
 	}
-	s.tracker.track(t, who.Person)
+	s.tracker.track(t, who)
 	return s.tracker.respond(ctx, c, in.Prefer, t)
 }
 

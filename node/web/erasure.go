@@ -63,7 +63,7 @@ func (s *auditServer) eraseTexts(ctx context.Context, c *call, in *eraseInput) (
 	if err != nil {
 		return nil, erasureProblem(err)
 	}
-	s.tracker.track(t, c.who.Person)
+	s.tracker.track(t, c.who.Subject)
 	kept, err := s.tracker.respond(ctx, c, in.Prefer, t)
 	if err != nil {
 		return nil, err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -13,7 +14,7 @@ import (
 
 const (
 	heldDoc = "The entry in the register with your bell, incidents that you raised or were sent to with what you wrote, and who opened your entry. " +
-		"A station tells what it holds itself: county centres hold every cell's record."
+		"What you reported in confidence is shown only on the device that made the report. A station tells what it holds itself: county centres hold every cell's record."
 	showHeldDoc = "The same at a kiosk, for whoever has an invitation's code, which stays unspent. Sealed and silent incidents and all texts " +
 		"are left out: somebody may look over the shoulder, or have come by the code."
 )
@@ -83,7 +84,7 @@ type heldOutput struct {
 		At        alerts.Stamp          `json:"at"`
 		Incidents []HeldIncidentView    `json:"incidents" doc:"the latest first"`
 		Reads     []api.ReadView        `json:"reads" doc:"who opened your entry within a year"`
-		Partial   bool                  `json:"partial" doc:"sealed and silent incidents and all texts are left out: the person's own phone and police posts show them"`
+		Partial   bool                  `json:"partial" doc:"sealed and silent incidents and all texts are left out: the phone that reported them and police posts show them"`
 	}
 }
 
@@ -135,10 +136,7 @@ func (s *heldServer) heldBy(ctx context.Context, who *session.Principal, public 
 	rules := s.county.Rules()
 	b.Incidents, b.Reads = []HeldIncidentView{}, []api.ReadView{}
 	for _, h := range list {
-		if c, known := rules.Categories[h.Category]; (public || who.Predates(h.At)) && (h.Silent || h.Sealed || c.Sealed || !known) {
-			continue
-		}
-		if i, here := s.incidents.Incident(h.ID); here && (public && rules.Confidential(i) || rules.KeptFromDevice(who.Subject, i)) {
+		if s.withholds(who.Subject, public, h) {
 			continue
 		}
 		if public {
@@ -155,4 +153,24 @@ func (s *heldServer) heldBy(ctx context.Context, who *session.Principal, public 
 		}
 	}
 	return out, nil
+}
+
+// withholds reports whether an incident is left out, at a kiosk or on another device than the one that reported it. The answers
+// of an archived incident are not at hand, so it counts as confidential if one of them could have made it so.
+func (s *heldServer) withholds(who alerts.Subject, public bool, h api.HeldIncident) bool {
+	rules := s.county.Rules()
+	i, here := s.incidents.Incident(h.ID)
+	if here && (public && rules.Confidential(i) || rules.KeptFromDevice(who, i)) {
+		return true
+	}
+	c, known := rules.Categories[h.Category]
+	secret := h.Silent || h.Sealed || c.Sealed || !known
+	if public || len(h.Marks) == 0 {
+		return secret && (public || who.Predates(h.At))
+	}
+	elsewhere := slices.ContainsFunc(h.Marks, func(m alerts.DeviceMark) bool { return !who.Made(m) })
+	if !elsewhere || who.LetIn.IsZero() || who.Dispatches() || who.Has(alerts.Officer, alerts.Auditor) {
+		return false
+	}
+	return secret || !here && c.MayBeKeptFromVillage()
 }

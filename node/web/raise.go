@@ -108,7 +108,7 @@ type trackedSubmitter struct {
 func (s trackedSubmitter) Raise(ctx context.Context, by alerts.Subject, clientID string, r alerts.Raised) (api.Submitted, error) {
 	t, err := s.submitter.Raise(ctx, by, clientID, r)
 	if err == nil {
-		s.tracker.track(t, by.Person)
+		s.tracker.track(t, by)
 	}
 	return t, err
 }
@@ -120,6 +120,6 @@ func (s trackedSubmitter) Do(ctx context.Context, by alerts.Subject, in alerts.I
 		s.problems.record(problemOf(err), err)
 		return t, err
 	}
-	s.tracker.track(t, by.Person)
+	s.tracker.track(t, by)
 	return t, nil
 }

@@ -138,7 +138,7 @@ func (s *fakeStation) EndAccess(_ context.Context, by alerts.Subject, _ string, 
 	}
 	s.county.mu.Lock()
 	defer s.county.mu.Unlock()
-	s.county.registry.endings = append(s.county.registry.endings, alerts.Ending{AccessEnded: e, At: time.Now(), Ref: alerts.Ref{Event: alerts.Hash(sha256.Sum256([]byte(uuid.NewString())))}})
+	s.county.registry.endings = append(s.county.registry.endings, alerts.Ending{AccessEnded: e, At: time.Now(), Ref: alerts.Ref{By: by.Person, Event: alerts.Hash(sha256.Sum256([]byte(uuid.NewString())))}})
 	s.county.people = slices.Clone(s.county.people)
 	for k := range s.county.people {
 		if p := &s.county.people[k]; p.ID == e.Person {

@@ -67,7 +67,7 @@ func residentRefused() *api.Problem {
 // limitResident takes one use of an operation from a resident's phone. refund gives it back if nothing was sent. The
 // problem is final for the page (403, not 429): whoever needs help must not wait for a later attempt.
 func limitResident(attempts *attemptLimits, c *call, operation string) (refund func(), err error) {
-	if !c.who.Resident {
+	if !c.who.Resident && !c.who.ShutOut { // the phone that was shut out may be the impostor's
 		return func() {}, nil
 	}
 	l := residentLimits[operation]
@@ -83,7 +83,7 @@ func limitResident(attempts *attemptLimits, c *call, operation string) (refund f
 // limitReport is limitResident for a report. One that was taken already costs nothing: a phone that did not hear so sends it
 // again, and would otherwise tell its person that it was refused.
 func (s *raiseServer) limitReport(c *call, clientID, category string) (refund func(), err error) {
-	if c.who.Resident && s.incidents.HasRaised(s.intake.Reporter(c.who.Subject).Person, clientID) {
+	if (c.who.Resident || c.who.ShutOut) && s.incidents.HasRaised(s.intake.Reporter(c.who.Subject).Person, clientID) {
 		return func() {}, nil
 	}
 	if len(s.county.Rules().Categories[category].Rings) > 0 {

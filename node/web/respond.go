@@ -24,7 +24,7 @@ type submittedOutput struct {
 
 // eventTracker follows the events that requests make until they are in force or refused.
 type eventTracker struct {
-	track   func(t api.Submitted, maker alerts.PersonID) // has the maker's devices told how the event is stored
+	track   func(t api.Submitted, maker alerts.Subject) // has the maker's devices told how the event is stored
 	station writePath
 	closed  context.Context // ends when the server closes
 }
@@ -67,7 +67,7 @@ func (e eventTracker) respond(ctx context.Context, c *call, prefer string, t api
 
 // respondAt tracks a decision about the county, and responds with the location of what it changes.
 func (e eventTracker) respondAt(ctx context.Context, c *call, prefer, location string, t api.Submitted) (*submittedOutput, error) {
-	e.track(t, c.who.Person)
+	e.track(t, c.who.Subject)
 	out, err := e.respond(ctx, c, prefer, t)
 	if err == nil {
 		out.Location = location

@@ -56,11 +56,14 @@ func (s *sessionStarter) startSession(c *call, say session.Claims) (*sessionOutp
 
 // startCardSession opens a session for a card that the station by issued.
 func (s *sessionStarter) startCardSession(c *call, card access.Card, by alerts.StationID) (*sessionOutput, error) {
-	return s.startSession(c, session.Claims{Person: card.Person, Kiosk: card.Kiosk, Method: api.AuthCard, Device: card.Device, Since: card.LetIn().UnixMilli(), Card: by})
+	say := session.Claims{Person: card.Person, Kiosk: card.Kiosk, Method: api.AuthCard, Device: card.Device, Since: card.LetIn().UnixMilli(), Card: by}
+	say.ShutOut = s.sessions.IsShutOut(card.Person, card.Device, card.LetIn())
+	return s.startSession(c, say)
 }
 
 func (s *sessionStarter) sessionInfo(w *session.Principal) api.SessionBody {
 	b := api.SessionBody{Person: w.Info(), Station: s.members.Self().ID, Kiosk: w.Kiosk, Expires: alerts.Stamp(w.Expires), Method: w.Method}
+	b.ShutOut = w.ShutOut
 	if w.Method.AtDesk() {
 		own := s.sessions.IdleRule()
 		b.Idle, b.IdleLocks = int(cmp.Or(own, session.IdleLimit).Seconds()), own > 0

@@ -142,12 +142,9 @@ func visitOf(kiosk alerts.StationID, named string, earlier *session.Principal) a
 	return alerts.Visit{Secret: rand.Text()}
 }
 
-// checkOwnReport keeps a kiosk's visitor from speaking, through his own report i, for a locked one that was merged into it. To the
-// judge both reporters are the same kiosk.
-func checkOwnReport(w *session.Principal, b alerts.Body, i *alerts.Incident) error {
-	if !w.Kiosk {
-		return nil
-	}
+// checkOwnReport keeps a kiosk's visitor from speaking, through his own report i, for a locked one that was merged into it, and a
+// phone for one that is kept from it. To the judge both reporters are the same kiosk, or the same person.
+func checkOwnReport(rules *alerts.Rules, w *session.Principal, b alerts.Body, i *alerts.Incident) error {
 	for _, m := range i.MergedIncidents {
 		var names bool
 		switch b := b.(type) {
@@ -156,7 +153,7 @@ func checkOwnReport(w *session.Principal, b alerts.Body, i *alerts.Incident) err
 		case *alerts.EndWithdrawn:
 			names = slices.ContainsFunc(b.Requests, func(e alerts.Hash) bool { return m.Line(e) != nil })
 		}
-		if _, locked := m.ReportLock(); locked && names {
+		if _, locked := m.ReportLock(); names && (w.Kiosk && locked || !w.Kiosk && rules.KeptFromDevice(w.Subject, m)) {
 			return &alerts.Denied{Reason: "the reporter of a merged report does this in that report"}
 		}
 	}

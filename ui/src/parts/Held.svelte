@@ -64,7 +64,7 @@
   </ul>
   <p class="quiet">{say('held.long')}</p>
   <p class="quiet">{say('notice.keep.public')}</p>
-  {#if held.partial}<p>{say('held.partial')}</p>{/if}
+  <p>{say(held.partial ? 'held.partial' : 'held.device')}</p>
   <p class="quiet">{say('held.cells')}</p>
   {#if !onBox}<button type="button" onclick={() => window.print()}>{say('handover.print')}</button>{/if}
 </article>

@@ -24,6 +24,10 @@
     <span><strong>{say('card.refused')}</strong> {say('card.refused.means')}</span>
     <a href="/enrol">{say('card.anew')}</a>
   </Bar>
+{:else if session.reportsOnly}
+  <Bar kind="stale" role="alert" rank="silent">
+    <span><strong>{say('card.shut')}</strong> {say('card.shut.means')}</span>
+  </Bar>
 {:else if desk.renewal.due}
   <Bar kind="stale" rank="note">
     <span>{say('page.newer')}</span>

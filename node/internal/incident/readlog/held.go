@@ -14,6 +14,7 @@ func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident
 	l.searching.Lock()
 	defer l.searching.Unlock()
 	of := map[alerts.IncidentID]*api.HeldIncident{}
+	marks := map[string]alerts.DeviceMark{} // by the party that the reporter is after a merge
 	rules := l.county.Rules()
 	for _, cell := range l.view.Cells() {
 		err := l.entriesOf(ctx, cell, p, func(as alerts.PersonID, e alerts.Entry) {
@@ -28,6 +29,13 @@ func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident
 				h.Category, h.Silent, h.Sealed = l.archive.CategoryOf(ctx, id)
 				of[id] = h
 			}
+			have := func(a alerts.Hash) *alerts.Attachment { return l.attachments.Read(id, a) }
+			if mark, marked := alerts.DeviceMarkOf(part.Event, have); marked && part.Raised {
+				h.Marks, marks[alerts.MergedParty(id)] = append(h.Marks, mark), mark
+			}
+			if b, ok := part.Event.Body.(*alerts.Rated); ok && marks[b.Party] != (alerts.DeviceMark{}) {
+				h.Marks = append(h.Marks, marks[b.Party])
+			}
 			if b, ok := part.Event.Body.(*alerts.Raised); ok { // the incident itself may be archived
 				h.Category, h.Silent = b.Category, b.Silent // what he reported, whatever the desk has corrected it to
 				h.Sealed = h.Sealed || rules.Sealed(&alerts.Incident{Raised: *b, Log: []alerts.Line{{Entry: alerts.Entry{Event: part.Event, By: e.By}}}})
@@ -40,7 +48,6 @@ func (l *Log) HeldOf(ctx context.Context, p alerts.PersonID) ([]api.HeldIncident
 			if part.Event.Actor != as || slices.ContainsFunc(h.Wrote, func(w api.HeldText) bool { return w.Event == part.Event.ID }) {
 				return // somebody else's words, or the same event in the record that the incident moved to
 			}
-			have := func(a alerts.Hash) *alerts.Attachment { return l.attachments.Read(id, a) }
 			if texts := rules.Written(h.Category, part.Event, have); len(texts) > 0 {
 				h.Wrote = append(h.Wrote, api.HeldText{Event: part.Event.ID, Kind: part.Event.Kind, At: alerts.Stamp(part.At), Texts: texts})
 			}

@@ -10,6 +10,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -62,6 +63,16 @@ func (b *Bell) Listener(id alerts.PersonID) alerts.Listener {
 	p, _ := b.People.Person(id)
 	who := rights.ListenerOf(p)
 	who.Person, who.Station, who.Kind = id, b.Self.Station, b.Self.Kind
+	who.LetIn = time.Unix(math.MaxUint32, 0) // never: a text or push is not the device that made her confidential report
+	return who
+}
+
+// ListenerAt is Listener for a push address. One that she made or confirmed on an enrolled phone stands for that phone.
+func (b *Bell) ListenerAt(id alerts.PersonID, a alerts.PushAddress) alerts.Listener {
+	who := b.Listener(id)
+	if a.Maker == "" && a.Through != "" {
+		who.LetIn, who.OnDevice = a.Since, a.Through
+	}
 	return who
 }
 

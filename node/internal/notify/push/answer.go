@@ -55,16 +55,22 @@ func (s *signer) sign(t token, k ntfy.Key) string {
 }
 
 // readToken returns false unless an address that has not ended signed the text.
-func (p *Pusher) readToken(text string) (t token, ok bool) {
+func (p *Pusher) readToken(text string) (t token, by alerts.PushAddress, ok bool) {
 	f := strings.SplitN(text, " ", 5)
 	if len(f) < 5 {
-		return t, false
+		return t, by, false
 	}
 	t = token{alerts.PersonID(f[4]), alerts.IncidentID(f[1]), f[2], f[3] == "true"}
 	contact, _ := p.bell.People.Contact(t.person)
-	return t, contact.Bell != nil && slices.ContainsFunc(contact.Bell.Push, func(a alerts.PushAddress) bool {
-		return hmac.Equal([]byte(p.signer.sign(t, a.Hash)), []byte(text)) && source{p}.Admits(a.Hash)
-	})
+	if contact.Bell == nil {
+		return t, by, false
+	}
+	for _, a := range contact.Bell.Push {
+		if hmac.Equal([]byte(p.signer.sign(t, a.Hash)), []byte(text)) && (source{p}).Admits(a.Hash) {
+			return t, a, true
+		}
+	}
+	return t, by, false
 }
 
 // outdated reports whether a token's summons is over: the incident is, or the person has been summoned anew since he answered, or
@@ -90,7 +96,7 @@ func (p *Pusher) serveAnswer(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body, _ := io.ReadAll(io.LimitReader(r.Body, maxToken))
-	t, ok := p.readToken(string(body))
+	t, address, ok := p.readToken(string(body))
 	if !ok {
 		api.NewProblem(http.StatusForbidden, "bad_token", "this button is not valid here", "open the patrol page and answer there").
 			InChinese("这个按钮已经失效。请打开巡防页面应答").Write(w)
@@ -100,7 +106,7 @@ func (p *Pusher) serveAnswer(w http.ResponseWriter, r *http.Request) {
 		p.serveWarningAnswer(w, r, t)
 		return
 	}
-	who := p.presence.Whereabouts().Locate(p.bell.Listener(t.person))
+	who := p.presence.Whereabouts().Locate(p.bell.ListenerAt(t.person, address))
 	i, known := p.bell.View.Shown(t.incident)
 	if !known || p.outdated(t, who, i) {
 		api.NewProblem(http.StatusGone, "over", "this call is over", "see the latest notification, or the patrol page").Write(w)

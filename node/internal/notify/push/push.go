@@ -308,7 +308,7 @@ func (p *Pusher) subscriberOf(k ntfy.Key, at *presence.Whereabouts, resting func
 	if !ok {
 		return nil
 	}
-	return &subscriber{key: k, since: address.Since, who: at.Locate(p.bell.Listener(id)), resting: resting(id)}
+	return &subscriber{key: k, since: address.Since, who: at.Locate(p.bell.ListenerAt(id, address)), resting: resting(id)}
 }
 
 // source implements ntfy.Source.

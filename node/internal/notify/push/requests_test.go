@@ -334,3 +334,30 @@ func TestASmallAssignmentIsPushedOnceAndOpensItsIncident(t *testing.T) {
 		worker.gets()
 	})
 }
+
+// Whoever may invite her can make a push address in her name, and would learn from it that she has reported violence.
+func TestHerConfidentialReportIsPushedOnlyToThePhoneThatMadeIt(t *testing.T) {
+	atThePost(t, func(p *post) {
+		on := func(device string) *app {
+			a := &app{post: p, topic: ntfy.NewTopic(), ids: map[string]bool{}}
+			address := alerts.PushAddress{Hash: ntfy.KeyOf(a.topic), Device: "app of " + device, Since: time.Now(), Through: device}
+			p.change(api.PersonChange{ID: "grid-zhou", AddPush: &[]alerts.PushAddress{address}})
+			a.connect(p.pusher)
+			return a
+		}
+		hers, his, desks, she := on("hers"), on("his"), on(""), p.Subject("grid-zhou")
+		she.OnDevice = "hers"
+		b := alerts.Raised{Category: "dispute", Place: alerts.Place{Grid: "xinzhuang", Point: p.County.PlaceOf(roomtest.Box)}}
+		p.Rules.CompleteRaised(&b, she)
+		raised, err := p.Door.Raise(p.t.Context(), she, "a", b)
+		if err != nil {
+			p.t.Fatal(err)
+		}
+		p.Commit()
+		p.Record(roomtest.Post, "grid-zhou", raised.Incident, &alerts.Asked{Answers: map[string]string{"blows": "hurt"}})
+		p.desk(raised.Incident, &alerts.Assigned{Person: "grid-zhou"})
+		hers.gets("【蜂巢任务】派你前往：")
+		his.gets()
+		desks.gets()
+	})
+}

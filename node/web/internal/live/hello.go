@@ -230,9 +230,9 @@ func (h *Hub) admit(s *socket, w *session.Principal, f *api.HelloFrame) bool {
 	if h.closing {
 		return false
 	}
-	s.who, s.deviceName, s.duty = w, f.Device, f.Duty == nil || *f.Duty
+	s.who, s.deviceName, s.duty = w, f.Device, (f.Duty == nil || *f.Duty) && !w.ShutOut
 	s.home = h.homePlace(w)
-	if f.Position != nil && !w.Kiosk && !w.Resident {
+	if f.Position != nil && !w.Kiosk && !w.Resident && !w.ShutOut {
 		p, _ := f.Position.Point()
 		h.locateLocked(s, &fix{point: *p, at: time.Now()})
 	}

@@ -27,6 +27,7 @@ type inbox struct {
 type change struct {
 	api.Change
 	madeBy alerts.PersonID
+	madeOn string // Subject.OnDevice
 	madeIn alerts.IncidentID
 }
 

@@ -19,12 +19,13 @@ type eventMakers struct {
 
 type eventMaker struct {
 	person   alerts.PersonID
+	device   string // Subject.OnDevice; empty: none, or the event was made elsewhere
 	incident alerts.IncidentID
 }
 
 func newEventMakers() eventMakers { return eventMakers{byEvent: map[alerts.Hash]*eventMaker{}} }
 
-func (o *eventMakers) add(event alerts.Hash, in alerts.IncidentID, p alerts.PersonID) {
+func (o *eventMakers) add(event alerts.Hash, in alerts.IncidentID, p alerts.PersonID, device string) {
 	if _, ok := o.byEvent[event]; ok || p == "" {
 		return
 	}
@@ -35,20 +36,20 @@ func (o *eventMakers) add(event alerts.Hash, in alerts.IncidentID, p alerts.Pers
 		o.order[o.next] = event
 		o.next = (o.next + 1) % maxEventMakers
 	}
-	o.byEvent[event] = &eventMaker{person: p, incident: in}
+	o.byEvent[event] = &eventMaker{person: p, device: device, incident: in}
 }
 
 // addPending adds the makers of an incident's pending events, wherever they were added.
 func (o *eventMakers) addPending(i *alerts.Incident) {
 	for n := len(i.Log) - 1; n >= 0 && i.Log[n].Provisional; n-- {
-		o.add(i.Log[n].Event.ID, i.ID, i.Log[n].Event.Actor)
+		o.add(i.Log[n].Event.ID, i.ID, i.Log[n].Event.Actor, "")
 	}
 }
 
 // TrackEvent remembers who added an event at this station, and sends the first kept frame. It does not wait for a busy hub:
 // a fan-out to a crowd, or of all that a station has missed, takes longer than the answer to an alert may.
-func (h *Hub) TrackEvent(t api.Submitted, p alerts.PersonID) {
-	c := change{Change: api.Change{Event: t.Event, Kept: t.Kept}, madeBy: p, madeIn: t.Incident}
+func (h *Hub) TrackEvent(t api.Submitted, by alerts.Subject) {
+	c := change{Change: api.Change{Event: t.Event, Kept: t.Kept}, madeBy: by.Person, madeOn: by.OnDevice, madeIn: t.Incident}
 	if !h.mu.TryLock() {
 		h.inbox.putMade(c)
 		h.inbox.signal()
@@ -59,7 +60,7 @@ func (h *Hub) TrackEvent(t api.Submitted, p alerts.PersonID) {
 }
 
 func (h *Hub) trackEventLocked(c change) {
-	h.makers.add(c.Event, c.madeIn, c.madeBy)
+	h.makers.add(c.Event, c.madeIn, c.madeBy, c.madeOn)
 	if now, ok := h.incidents.Kept(c.Event); ok {
 		c.Kept = now
 	}
@@ -85,6 +86,9 @@ func (h *Hub) sendToMakerLocked(o *eventMaker, it item) {
 		if known && s.who.Kiosk && h.county.Rules().ClassOf(s.who.Subject, i) == "" {
 			continue // another visitor made it
 		}
+		if !known && o.device != "" && o.device != s.who.OnDevice {
+			continue // it was raised a moment ago, and may be confidential
+		}
 		if !known || !h.county.Rules().KeptFromDevice(s.who.Subject, i) {
 			s.push(it)
 		}
@@ -103,7 +107,7 @@ func (h *Hub) sendRefusedLocked(r *api.Refusal) {
 	if known {
 		for _, l := range i.Log {
 			if l.Event.ID == r.Event {
-				h.makers.add(r.Event, i.ID, l.Event.Actor)
+				h.makers.add(r.Event, i.ID, l.Event.Actor, "")
 			}
 		}
 	}

@@ -25,7 +25,7 @@ func (h *Hub) TellOfNewDevices(who alerts.PersonID, devices []access.Device) {
 
 func (h *Hub) tellOfNewDevicesLocked(s *socket, devices []access.Device) {
 	w := s.who
-	if w.Method != api.AuthCard || w.Kiosk {
+	if w.Method != api.AuthCard || w.Kiosk || w.ShutOut {
 		return
 	}
 	for _, d := range devices {

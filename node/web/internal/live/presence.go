@@ -88,8 +88,8 @@ func (h *Hub) setPosition(s *socket, p *fix) (string, error) {
 	if s.who.Kiosk {
 		return "fixed", errors.New("a kiosk has the position of its station")
 	}
-	if s.who.Resident {
-		return "fixed", errors.New("a resident's phone gives its position with a report")
+	if s.who.Resident || s.who.ShutOut {
+		return "fixed", errors.New("this phone gives its position with a report")
 	}
 	now := time.Now()
 	if now.Sub(s.positionTakenAt) < positionEvery {
@@ -199,7 +199,7 @@ func (h *Hub) setDutyLocked(s *socket, on bool) {
 	if s.slot < 0 {
 		return
 	}
-	s.duty = on
+	s.duty = on && !s.who.ShutOut
 	if on {
 		h.offerAlarmsLocked(s)
 	}

@@ -122,7 +122,7 @@ func (s *Store) mayContinue(w *Principal, p alerts.Person, self api.StationInfo)
 	if w.issuer != self.ID && s.openedAfterRetirement(w) {
 		return false
 	}
-	if !w.Kiosk && len(p.Roles) == 0 || !s.station.Admits(w.Person, w.Device, w.ProvenAt) {
+	if !w.Kiosk && len(p.Roles) == 0 || !s.deviceStands(w) {
 		return false
 	}
 	if s.ended(w) {

@@ -43,6 +43,8 @@ type Claims struct {
 	Device string           `json:"device,omitempty"` // id of the card's device; at a desk, see DeskClaims
 	Since  int64            `json:"since,omitempty"`  // Unix milliseconds: when the proof of identity was made; for a card, when its device was let in
 	Card   alerts.StationID `json:"card,omitempty"`   // the station that issued the card
+
+	ShutOut bool `json:"shut_out,omitempty"` // see shut_out.go; older programs refuse the device anyway
 }
 
 // Principal is a signed-in person or kiosk. Roles are the current ones, not those at sign-in.
@@ -59,6 +61,7 @@ type Principal struct {
 
 	Method     api.AuthMethod
 	Device     string
+	shutOut    bool // as its token says
 	nonce      string
 	ProvenAt   time.Time        // when the proof of identity was made
 	cardIssuer alerts.StationID // the station that issued the card
@@ -176,7 +179,7 @@ func (s *Store) IdentifyForAlarms(token string, now time.Time) (*Principal, *api
 	if gone {
 		return nil, Unauthorized("signed_out", "this session was signed out")
 	}
-	w.Person = c.Person
+	w.Person, w.shutOut = c.Person, c.ShutOut
 	if w.Kiosk || w.Resident {
 		w.readVisit(c.Claims)
 	}
@@ -251,7 +254,7 @@ func (s *Store) Refresh(w *Principal, self api.StationInfo) bool {
 	w.Listener = rights.ListenerOf(p)
 	w.name, w.HomeStation, w.Station, w.Kind = p.Name, p.Home, self.ID, self.Kind
 	if w.Method == api.AuthCard || w.Method.AtDesk() && alerts.PublicSide(p.Roles) { // their password came by an invitation too
-		w.LetIn = w.ProvenAt
+		w.bindToDevice()
 	}
 	return true
 }

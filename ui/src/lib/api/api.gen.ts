@@ -4392,6 +4392,10 @@ export interface SessionBody {
   kiosk: boolean;
   person: PersonInfo;
   /**
+   * another device of the person has ended this one: it only raises reports and follows its own
+   */
+  shut_out?: boolean;
+  /**
    * the station that answers
    */
   station: string;
@@ -4941,7 +4945,7 @@ export interface HeldResponse {
    */
   incidents: HeldIncidentView[];
   /**
-   * sealed and silent incidents and all texts are left out: the person's own phone and police posts show them
+   * sealed and silent incidents and all texts are left out: the phone that reported them and police posts show them
    */
   partial: boolean;
   person: PersonView;

@@ -60,6 +60,8 @@ export class Session {
   locked = $state(false);
   /** Why the stations no longer accept this device's card; empty while they do. */
   refused = $state('');
+  /** Another device of the person has shut this one out: it only reports, and follows its own reports. */
+  reportsOnly = $state(false);
   login = '';
   readonly stations: StationDirectory;
   readonly visit = new VisitSecret();
@@ -349,6 +351,7 @@ export class Session {
   #set(answer: SessionAnswer): void {
     this.token = answer.token;
     this.person = answer.person;
+    this.reportsOnly = Boolean(answer.shut_out);
     // A kiosk belongs to its own station, whichever station answers.
     this.station = answer.kiosk ? answer.person.home : answer.station;
     this.expires = answer.expires;

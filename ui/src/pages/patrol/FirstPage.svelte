@@ -75,6 +75,7 @@
     {/if}
     {#if !isNeverRung(desk) || desk.bell.view?.resting}<RestLine {desk} />{/if}
     <IncidentList {desk} incidents={listed} {tasks} {ended} warned={warnings.some((w) => w.state === 'open')} {select} />
+    {#if isNeverRung(desk) && !department && !listed.length}<p class="quiet">{say('held.device')}</p>{/if}
     <Reviews {desk} />
     <BulletinButton {desk} open={() => open('bulletin')} />
     {#if mapped}<Colleagues {desk} {names} />{/if}

@@ -47,6 +47,8 @@ export const enEnrol = {
 
   'card.refused': 'This device is let in no more.',
   'card.refused.means': 'The county has ended it, or it was not used for too long.',
+  'card.shut': 'Another device in your name has shut this phone out. It no longer rings.',
+  'card.shut.means': 'You can still report, and follow what you reported on it. If that was not you, ask at a police post.',
   'card.anew': 'Enrol again',
 
   'kiosk.elsewhere': 'This is no kiosk',

@@ -47,6 +47,8 @@ export const zhEnrol = {
 
   'card.refused': '本机的登记已失效。',
   'card.refused.means': '县里已停用，或登记太久没有用过。',
+  'card.shut': '这部手机被您名下的另一台设备停用了，不再响铃。',
+  'card.shut.means': '还能报警，也能看在这部手机上报的事。不是您停的，请到派出所问一问。',
   'card.anew': '重新登记',
 
   'kiosk.elsewhere': '这里不是站点屏',
