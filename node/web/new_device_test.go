@@ -99,3 +99,22 @@ func TestEarlierDevicesAreToldOfANewOne(t *testing.T) {
 		v.listenWith(at, hers, "e").count(t, "new_device", 0)
 	})
 }
+
+// Only the record's events are left of an archived report, and they do not say whether an answer kept it from the village.
+func TestMyDataKeepsAnArchivedSecretOnItsDevice(t *testing.T) {
+	inTown(t, func(t *testing.T, v *town) {
+		station := v.at("hancun-post")
+		s := &heldServer{county: station, incidents: station}
+		hers := alerts.Subject{Person: "she", LetIn: time.Now(), OnDevice: "hers"}
+		his := alerts.Subject{Person: "she", LetIn: time.Now(), OnDevice: "his"}
+		raised := alerts.Event{Incident: "archived"}
+		alerts.MarkDevice(&raised, hers, nil)
+		mark, _ := alerts.DeviceMarkOf(raised, nil)
+		for category, secret := range map[string]bool{"domestic_violence": true, "violence": true, "dispute": true, "fire": false} {
+			h := api.HeldIncident{ID: raised.Incident, Category: category, At: time.Now().Add(time.Hour), Marks: []alerts.DeviceMark{mark}}
+			if own, other := s.withholds(hers, false, h), s.withholds(his, false, h); own || other != secret {
+				t.Errorf("%s is withheld from her phone: %v, from the other: %v", category, own, other)
+			}
+		}
+	})
+}

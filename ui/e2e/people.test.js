@@ -127,16 +127,16 @@ test('a grid leader at a post vouches for a neighbour, whose other phone is told
   await hers.getByText(/另一台设备.*任秀英/).waitFor();
   await shot(hers, 'new-device');
   // Either of the two may be the impostor's: the one that is shut out keeps what it has reported.
-  for (const name of ['报急事', /^家庭暴力/, '确认上报', '关闭']) await other.getByRole('button', { name }).last().click();
+  for (const name of ['报急事', '有人打人', /家里人打人/, '确认上报', '关闭']) await other.getByRole('button', { name }).last().click();
   await hers.getByRole('button', { name: '不是我，停用它' }).click();
   await other.getByText(/被您名下的另一台设备停用了/).waitFor();
   await other.reload();
   await other.getByText(/被您名下的另一台设备停用了/).waitFor();
-  await other.getByRole('button', { name: /家庭暴力/ }).waitFor();
+  await other.getByRole('button', { name: /家里人打人/ }).waitFor();
   await shot(other, 'shut-out');
-  await other.getByRole('button', { name: /家庭暴力/ }).click();
+  await other.getByRole('button', { name: /家里人打人/ }).click();
   await shot(other, 'shut-out-report');
-  assert.equal(await hers.getByText('家庭暴力').count(), 0);
+  assert.equal(await hers.getByText('家里人打人').count(), 0);
   await Promise.all([hers, leader, other].map((p) => p.context().close()));
 });
 

@@ -7,8 +7,8 @@ import { has } from '../../lib/session/session.svelte';
 export type Opened = 'device' | 'bulletin' | 'deliver' | 'urgent' | 'village';
 
 /** Whether no alarm is meant for the person, whose phone then has no duty, no sound test and no position. */
-export function isNeverRung({ session: { person }, county: { categories } }: Desk): boolean {
-  return hearsNoAlarm(person, categories) || (isOfDepartment(person) && !categories.some((c) => has(person, c.wakes)));
+export function isNeverRung({ session: { person, reportsOnly }, county: { categories } }: Desk): boolean {
+  return reportsOnly || hearsNoAlarm(person, categories) || (isOfDepartment(person) && !categories.some((c) => has(person, c.wakes)));
 }
 
 /** A station that is behind may refuse somebody whom the next one lets in. */
