@@ -103,6 +103,7 @@ func TestEarlierDevicesAreToldOfANewOne(t *testing.T) {
 // Only the record's events are left of an archived report, and they do not say whether an answer kept it from the village.
 func TestMyDataKeepsAnArchivedSecretOnItsDevice(t *testing.T) {
 	inTown(t, func(t *testing.T, v *town) {
+		v.staffed("")
 		station := v.at("hancun-post")
 		s := &heldServer{county: station, incidents: station}
 		hers := alerts.Subject{Person: "she", LetIn: time.Now(), OnDevice: "hers"}
