@@ -25,6 +25,9 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 		if w != nil && w.Resident && !residentOperations[operation] {
 			w, p = nil, residentRefused()
 		}
+		if w != nil && w.ShutOut && !shutOutOperations[operation] {
+			w, p = nil, shutOutRefused()
+		}
 		if w != nil {
 			if p = rt.tooOld(c, w, ctx.Operation(), now); p != nil {
 				w = nil

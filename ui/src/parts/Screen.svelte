@@ -37,15 +37,17 @@
     if (pageDesks.desk?.county.known) void loadLater();
   });
 
+  const keepsWatch = (d: Desk): boolean => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories);
+
   // A watch that has ended sounds until somebody is at the page.
-  const ended = $derived(pageDesks.desks.some((d) => d.own.duty && d.session.refused !== '' && d.feed.state !== 'up'));
+  const ended = $derived(pageDesks.desks.some((d) => keepsWatch(d) && d.session.refused !== '' && d.feed.state !== 'up'));
   let unnoticed = $derived(ended);
   const endedTones = $derived<[string, Tone][]>(unnoticed ? [['ended', 'ended']] : []);
 
   $effect(() => syncTones(pageDesks.sound, pageDesks.desks, [...endedTones, ...pageDesks.desks.flatMap((d) => [...findTones(d), ...d.warningTones])]));
 
   const sounds = $derived(pageDesks.desk !== undefined);
-  const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories)));
+  const onDuty = $derived(sounds && !framed && pageDesks.desks.some(keepsWatch));
   $effect(() => {
     if (onDuty) return awake.hold(isApple());
   });

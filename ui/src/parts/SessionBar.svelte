@@ -29,6 +29,10 @@
     <span>{say('session.ending', { time: timeOf(session.expires, clock.now).slice(0, 5) })}</span>
     <button type="button" onclick={() => (desk.changing = true)}>{say('session.go.on')}</button>
   </Bar>
+{:else if session.reportsOnly}
+  <Bar kind="silent" role="alert" rank="silent">
+    <span><strong>{say('card.shut')}</strong> {say('card.shut.means')}</span>
+  </Bar>
 {:else if desk.renewal.due}
   <Bar kind="stale" rank="note">
     <span>{say('page.newer')}</span>

@@ -49,6 +49,8 @@ export const enEnrol = {
 
   'card.refused': 'This device is let in no more.',
   'card.refused.means': 'This page hears no alarms.',
+  'card.shut': 'Another device in your name has shut this phone out. It no longer rings.',
+  'card.shut.means': 'You can still report, and follow what you reported on it. If that was not you, ask at a police post.',
   'card.anew': 'Enrol again',
 
   'kiosk.elsewhere': 'This is no kiosk',
