@@ -106,6 +106,9 @@ func (s warningServer) routes(r *router) {
 
 func (s warningServer) list(_ context.Context, who alerts.Subject, in *listWarningsInput) (api.WarningList, error) {
 	who.Home = cmp.Or(in.Home, who.Home)
+	if who.ShutOut {
+		who.Person = "" // it shows its village's warnings, but not what they ask of its person
+	}
 	return s.warnings.List(who), nil
 }
 

@@ -37,9 +37,13 @@
     if (pageDesks.desk?.county.known) void loadLater();
   });
 
-  const keepsWatch = (d: Desk): boolean => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories);
+  function keepsWatch({ county, own, session }: Desk): boolean {
+    const called = has(session.person, dispatchRoles) || county.categories.some((c) => has(session.person, c.wakes));
+    const unknown = county.categories.length === 0;
+    return own.duty && (called || unknown);
+  }
 
-  // A watch that has ended sounds until somebody is at the page.
+  // A watch that has ended sounds until somebody is at the page. A reporter's phone stays silent: she may be hiding.
   const ended = $derived(pageDesks.desks.some((d) => keepsWatch(d) && d.session.refused !== '' && d.feed.state !== 'up'));
   let unnoticed = $derived(ended);
   const endedTones = $derived<[string, Tone][]>(unnoticed ? [['ended', 'ended']] : []);
@@ -47,7 +51,7 @@
   $effect(() => syncTones(pageDesks.sound, pageDesks.desks, [...endedTones, ...pageDesks.desks.flatMap((d) => [...findTones(d), ...d.warningTones])]));
 
   const sounds = $derived(pageDesks.desk !== undefined);
-  const onDuty = $derived(sounds && !framed && pageDesks.desks.some(keepsWatch));
+  const onDuty = $derived(sounds && !framed && pageDesks.desks.some((d) => d.own.duty && !hearsNoAlarm(d.session.person, d.county.categories)));
   $effect(() => {
     if (onDuty) return awake.hold(isApple());
   });
@@ -56,11 +60,7 @@
   });
 
   /** A page that rings or is on duty is never hidden for idleness, even while no station answers. */
-  function mustStayOpen({ alarms, county, own, session, warningTones }: Desk): boolean {
-    const called = has(session.person, dispatchRoles) || county.categories.some((c) => has(session.person, c.wakes));
-    const unknown = county.categories.length === 0;
-    return alarms.ringing.length + warningTones.length > 0 || (own.duty && (called || unknown));
-  }
+  const mustStayOpen = (d: Desk): boolean => d.alarms.ringing.length + d.warningTones.length > 0 || keepsWatch(d);
 </script>
 
 <svelte:window onpointerdowncapture={() => (unnoticed = false)} onkeydowncapture={() => (unnoticed = false)} />
