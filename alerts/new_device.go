@@ -19,7 +19,8 @@ type DeviceMark struct {
 }
 
 // MarkDevice gives a raising event the mark of by's device, if he has one. alias says whose alias the actor is, or is nil.
-// The mark is shorter than a ReportLock, so older programs relay it unread and it need not wait for them.
+// The mark is shorter than a ReportLock, so programs of FormatRights relay it unread. It must wait for earlier ones, to which it
+// would hide the mark of a sealed report.
 func MarkDevice(e *Event, by Subject, alias *Attachment) {
 	if by.OnDevice != "" {
 		mac := by.mark(e.Incident, saltOf(alias))

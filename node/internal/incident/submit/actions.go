@@ -44,7 +44,9 @@ func (d *Door) Raise(ctx context.Context, by alerts.Subject, clientID string, r 
 	} else if by.ReportsFor != "" {
 		e.Client = alerts.ClientForHome(by.ReportsFor)
 	}
-	alerts.MarkDevice(&e, by, who)
+	if d.county.Understands(alerts.FormatRights) {
+		alerts.MarkDevice(&e, by, who)
+	}
 	pin := d.lock(&e, by, &r)
 	made, i, err := d.raiseOnce(e, r, who)
 	if i != nil {
