@@ -78,13 +78,13 @@ func (r *Rules) KeptFromDevice(who Subject, i *Incident) bool {
 		return false
 	}
 	_, marked := i.deviceMark()
-	secret := r.Confidential(i) || marked && who.madeElsewhere(i) && r.keptFromVillage(i)
+	secret := r.Confidential(i) || marked && who.madeElsewhere(i) && keptFromVillage(r, i)
 	return secret && !r.full(who.Bounds.Within(who.Roles, i.Raised.Place), i)
 }
 
 // keptFromVillage reports whether i is for the police, as a quarrel in which somebody is hurt, or may still turn out confidential:
 // a report's answers arrive after its words.
-func (r *Rules) keptFromVillage(i *Incident) bool {
+func keptFromVillage(r *Rules, i *Incident) bool {
 	return r.CategoryOf(i).forPolice() || r.awaitsAnswer(i) && !i.assignedToPublic()
 }
 

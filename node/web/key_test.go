@@ -161,6 +161,19 @@ func TestASecurityKey(t *testing.T) {
 		if a := sign(key, "li", late, here); a.status != 401 {
 			t.Errorf("after a minute: %d", a.status)
 		}
+
+		// Where a second factor is demanded, the key lets an admin invite herself.
+		v.post("hancun-post", "/v1/people/dispatcher", v.deskToken("hancun-post", "admin"), map[string]any{"grants": []alerts.Grant{{Role: alerts.Admin}}})
+		strict := *v.rules
+		strict.SignIn = &alerts.SignInRules{SecondFactor: true}
+		v.changeRules(&strict)
+		for k, want := range map[*securityKey]int{newSecurityKey(t): 401, key: 200} {
+			proof := api.InvitationRequest{Assertion: k.get(begin("li").PublicKey.Challenge, here, domain)}
+			if a := v.post(at, "/v1/people/dispatcher/invitation", li, proof); a.status != want {
+				t.Errorf("she invites herself: %d %s, want %d", a.status, a.body, want)
+			}
+		}
+
 		if a := v.post("hancun-post", "/v1/people/dispatcher", v.deskToken("hancun-post", "admin"), map[string]any{"drop_keys": true}); a.status != 202 {
 			t.Fatalf("drop the keys: %d %s", a.status, a.body)
 		}

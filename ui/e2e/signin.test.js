@@ -116,6 +116,7 @@ test('hive login takes the code, and root lifts it for an admin only', long, asy
   const lift = (who) => county.command(['people', 'lift-factor', who, '--dir', post]);
   assert.throws(() => login('12345'), /code is wrong/);
   assert.match(login(app(secret, 30)), /is signed in/);
+  assert.throws(() => county.command(['people', 'invite', '于工'], `${password}\n12345`), /code is wrong/);
   assert.throws(() => lift('li'), /is no admin/);
   await givePassword('yu');
   await type(/^动态码/, '');
