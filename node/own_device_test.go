@@ -106,12 +106,21 @@ func TestAConfidentialReportStaysOnThePhoneThatMadeIt(t *testing.T) {
 		act(http.StatusNotFound, hers, own, map[string]any{"kind": "note", "words": "不是我报的"})
 		m.must(http.StatusForbidden, post, "/v1/people/"+she+"/end", hers, map[string]any{"device": hisPhone.device()})
 
+		// Signing all her devices out from his phone takes no more. At the post, the admin sees what has happened.
+		if n := strings.Count(m.shownTo(post, admin, "/v1/people/"+she), "shut_out:true"); n != 1 {
+			t.Errorf("the admin is shown %d phones that were shut out", n)
+		}
+		m.must(http.StatusAccepted, post, "/v1/people/"+she+"/end", his, map[string]any{"sign_out": true})
+		m.accessLogHas(admin, map[string]int{`"end-device"`: 1})
+		hers = herPhone.wantSignIn("her phone after he has signed all out", post, http.StatusOK)
+		lists("her phone", hers, "/v1/incidents", all, others)
+
 		m.must(http.StatusAccepted, post, "/v1/people/"+she+"/end", admin, map[string]any{"device": herPhone.device()})
 		time.Sleep(3 * time.Second)
 		m.must(http.StatusUnauthorized, post, "/v1/session/active", hers, nil)
 		herPhone.wantSignIn("a phone that an admin has ended", post, http.StatusUnauthorized)
-		m.must(http.StatusAccepted, post, "/v1/people/"+she+"/end", his, map[string]any{"sign_out": true})
+		m.must(http.StatusAccepted, post, "/v1/people/"+she+"/end", admin, map[string]any{"sign_out": true})
 		time.Sleep(3 * time.Second)
-		hisPhone.wantSignIn("a phone after all were signed out", post, http.StatusUnauthorized)
+		hisPhone.wantSignIn("a phone after an admin has signed all out", post, http.StatusUnauthorized)
 	})
 }

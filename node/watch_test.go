@@ -48,8 +48,11 @@ func (m *mesh) ringsEach(when string, county alerts.PersonID, watches ...watch) 
 			m.must(http.StatusAccepted, w.at, "/v1/incidents/"+fire+"/events", w.token, map[string]any{"kind": "accepted"})
 		}
 	}
-	if status, _ := watches[0].get("/v1/history.csv"); status != http.StatusUnauthorized {
-		m.t.Errorf("%s: an open alarm lets an aged desk export the history: %d", when, status)
+	lamp := m.must(http.StatusAccepted, watches[0].at, "/v1/alerts", watches[0].token, scene("public_facility", xinzhuang, "lamp-"+when))["incident"].(string)
+	for _, path := range []string{"/v1/history.csv", "/v1/incidents", "/v1/incidents/" + lamp, "/v1/warnings/villages"} {
+		if status, _ := watches[0].get(path); status != http.StatusUnauthorized {
+			m.t.Errorf("%s: an open alarm lets an aged desk read %s: %d", when, path, status)
+		}
 	}
 	m.must(http.StatusAccepted, watches[0].at, "/v1/incidents/"+fire+"/events", watches[0].token, map[string]any{"kind": "stood_down"})
 	time.Sleep(10 * time.Second)
@@ -78,7 +81,7 @@ func (m *mesh) ringsEach(when string, county alerts.PersonID, watches ...watch) 
 	for _, w := range watches {
 		m.eventually(10*time.Second, when+": "+w.person+" sees the warning end", func() bool { return shows(w, "ended") })
 	}
-	if status, _ := watches[0].get("/v1/incidents"); status != http.StatusUnauthorized {
+	if status, _ := watches[0].get("/v1/people"); status != http.StatusUnauthorized {
 		m.t.Errorf("%s: with nothing open, an aged desk needs no password: %d", when, status)
 	}
 }

@@ -75,6 +75,7 @@ type DeviceView struct {
 	SeenAt  alerts.Stamp     `json:"seen_at" doc:"last sign-in at this station, to the hour"`
 	Station alerts.StationID `json:"station" doc:"the station that lists it: each lists its own"`
 	This    bool             `json:"this,omitempty" doc:"the device that sent this request"`
+	ShutOut bool             `json:"shut_out,omitempty" doc:"for admins: another device of the person has ended it, and it only reports"`
 }
 
 // PersonChange changes one person of a register. Fields that are nil stay as they are.

@@ -66,7 +66,7 @@ func (a *accessNotes) gave(l accessline.Line, found []uint64) {
 	}
 	a.mu.Unlock()
 	if !again {
-		l.Kind = accessline.Export
+		l.Kind, l.Numbers = accessline.Export, len(found)
 		a.write(l)
 	}
 }

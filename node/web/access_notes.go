@@ -135,7 +135,8 @@ func (a *accessNotes) write(l accessline.Line) {
 func (a *accessNotes) after(ctx context.Context, c *call, operation string, in, out any, p *api.Problem) {
 	asksForCode := p != nil && (p.Code == "otp_needed" || p.Code == "otp_setup")
 	_, enrols := in.(*enrolInput) // no password is checked there
-	if a.log == nil || asksForCode && enrols {
+	asksForProof := p != nil && p.Code == "proof_needed"
+	if a.log == nil || asksForCode && enrols || asksForProof {
 		return
 	}
 	l := accessline.Line{Kind: loggedOperations[operation], What: operation, Result: accessline.OK, From: c.from}
@@ -163,6 +164,11 @@ func (a *accessNotes) after(ctx context.Context, c *call, operation string, in, 
 		a.enrolled(l, &in.Body, out)
 	case *invitationCodeInput:
 		a.wrongCode(l)
+	case *endAccessInput:
+		if p == nil && alerts.PublicSide(c.who.Roles) { // the phone that shuts another out may be an impostor's
+			l.Who, l.What = c.who.Person, endingOf(in.Body)
+			a.write(l)
+		}
 	}
 	forbidden := p != nil && slices.Contains([]int{http.StatusUnauthorized, http.StatusForbidden, http.StatusTooManyRequests}, p.Status)
 	if l.Kind == "" || p != nil && !forbidden {

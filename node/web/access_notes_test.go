@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/netip"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -120,14 +121,18 @@ func TestManyNumbersAreAnExportOnAnyRoute(t *testing.T) {
 	})
 }
 
-// An operation that is renamed would silently get no line.
+// An operation that is renamed would silently get no line, or ask a watch for the password.
 func TestLoggedOperationsExistAndHaveWords(t *testing.T) {
 	words, err := os.ReadFile("../../ui/src/words/zh/access.ts")
 	if err != nil {
 		t.Fatal(err)
 	}
 	inOwnCounty(t, func(t *testing.T, v *town) {
-		left := maps.Clone(loggedOperations)
+		left := map[string]accessline.Kind{}
+		for _, op := range slices.Concat(atAnyAge, besideAWatch) {
+			left[op] = ""
+		}
+		maps.Copy(left, loggedOperations)
 		maps.Copy(left, loggedRefusals)
 		for _, path := range v.ports["hancun-post"].server.router.api.OpenAPI().Paths {
 			for _, op := range []*huma.Operation{path.Get, path.Post, path.Delete} {

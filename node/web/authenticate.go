@@ -29,7 +29,7 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 			w, p = nil, shutOutRefused()
 		}
 		if w != nil {
-			if p = rt.tooOld(c, w, ctx.Operation(), now); p != nil {
+			if p = rt.tooOld(ctx, c, w, now); p != nil {
 				w = nil
 			}
 		}

@@ -39,6 +39,7 @@ type peopleServer struct {
 	views     *disclose.Views
 	access    *access.Service
 	recorder  *readRecorder
+	sessions  *session.Store
 	demo      bool
 	now       func() time.Time
 }
@@ -46,7 +47,7 @@ type peopleServer struct {
 func newPeopleServer(p *parts) *peopleServer {
 	return &peopleServer{
 		members: p.members, county: p.county, incidents: p.incidents, registry: p.registry, views: p.views, access: p.access,
-		homes: p.homes, sources: p.sources, named: p.named, recorder: p.recorder, demo: p.demo, now: p.now,
+		homes: p.homes, sources: p.sources, named: p.named, recorder: p.recorder, sessions: p.sessions, demo: p.demo, now: p.now,
 	}
 }
 
@@ -185,9 +186,11 @@ func (s *peopleServer) person(_ context.Context, c *call, in *personPath) (*pers
 	out.Body.RolesFixed = in.Person == c.who.Person && s.county.Rules().SignIn.Value().NoOwnRoles
 	out.Body.Devices = []api.DeviceView{}
 	for _, d := range s.access.Devices.Of(in.Person) {
-		if s.registry.Admits(in.Person, d.ID, d.Issued) {
+		shutOut := c.who.Has(alerts.Admin) && s.sessions.IsShutOut(in.Person, d.ID, d.Issued)
+		if shutOut || s.registry.Admits(in.Person, d.ID, d.Issued) {
 			out.Body.Devices = append(out.Body.Devices, api.DeviceView{
 				Device: d.ID, Name: d.Name, Issued: alerts.Stamp(d.Issued), SeenAt: alerts.Stamp(d.Seen), Station: s.members.Self().ID, This: d.ID == c.who.Device,
+				ShutOut: shutOut,
 			})
 		}
 	}

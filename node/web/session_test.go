@@ -178,13 +178,13 @@ func TestADeskIsNeverSilenced(t *testing.T) {
 		villager := v.claim("xinzhuang", session.Claims{Kiosk: "xinzhuang", Method: api.AuthKiosk})
 		taken := v.raise("xinzhuang", villager, abduction)
 		p.count(t, "alarm", 1)
-		if a := get(in.Token); a.status != 200 {
+		if a := v.ask("hancun-post", request{method: "GET", path: "/v1/incidents/" + string(taken.Incident), token: in.Token}); a.status != 200 {
 			t.Errorf("while it rings: %d %s", a.status, a.body)
 		}
 		if a := v.act("hancun-post", in.Token, taken.Incident, `{"kind":"stood_down"}`); a.status != 202 {
 			t.Fatalf("while it rings: %d %s", a.status, a.body)
 		}
-		if a := get(in.Token); a.status != 401 {
+		if a := v.ask("hancun-post", request{method: "GET", path: "/v1/incidents/" + string(taken.Incident), token: in.Token}); a.status != 401 {
 			t.Errorf("when it is over: %d", a.status)
 		}
 		again := v.post("hancun-post", "/v1/session", in.Token, api.SignInForm{Login: "li", Password: goodPassword})

@@ -2,6 +2,7 @@ package web
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -15,28 +16,32 @@ import (
 // atAnyAge are the operations that need no password, ever. A page hears of a warning, and of its end, by listing them.
 var atAnyAge = []string{raiseID, listWarningsID, signOutID}
 
-// watchTags are the tags of the operations with which a page reads and answers alarms and warnings.
-var watchTags = []string{"incidents", "warnings", "duty", "session"}
-
-// watchExceptions are the operations of which their tag says the wrong thing.
-var watchExceptions = map[string]bool{
-	"list-people": true, "look-up-people": true, "search-people": true, "get-mesh": true, "get-way": true, mapFileID: true,
-	"get-announcement": true, "get-phrase": true, "get-bell": true, "warning-roll-xlsx": true,
-
-	"list-erasures": false, "erase-texts": false, "plan-roster": false, "post-notice": false, "withdraw-item": false,
+// besideAWatch are the operations that a page needs to answer any alarm or warning: people, map and photos.
+var besideAWatch = []string{
+	"who-am-i", activeID, "get-event", photoID, showPhotoID, "list-people", "look-up-people", "search-people", "get-bell",
+	"get-mesh", "get-way", mapFileID, "get-forecast", "get-silence", "get-announcement", "get-phrase",
+	"get-roster", "my-slots", "list-desks", "list-due", "all-similar",
 }
 
-func isWatchWork(op *huma.Operation) bool {
-	if is, listed := watchExceptions[op.OperationID]; listed {
-		return is
+// answersWatch reports whether a request reads or answers an open alarm or warning. An alarm opens no other incident: whoever
+// finds a desk unattended can raise one.
+func (rt *router) answersWatch(ctx huma.Context, w *session.Principal) bool {
+	op := ctx.Operation()
+	switch {
+	case !rt.sessions.KeepsWatch(w):
+		return false
+	case strings.HasPrefix(op.Path, "/v1/incidents/{id}"):
+		return slices.Contains(rt.sessions.Ringing(w), alerts.IncidentID(ctx.Param("id")))
+	case strings.HasPrefix(op.Path, warningsPath):
+		return rt.warned(w.Subject)
 	}
-	return slices.ContainsFunc(op.Tags, func(tag string) bool { return slices.Contains(watchTags, tag) })
+	return slices.Contains(besideAWatch, op.OperationID) && (len(rt.sessions.Ringing(w)) > 0 || rt.warned(w.Subject))
 }
 
-// tooOld returns the problem of a session whose person must prove again who he is before an operation, or nil.
-func (rt *router) tooOld(c *call, w *session.Principal, op *huma.Operation, now time.Time) *api.Problem {
+// tooOld returns the problem of a session whose person must prove again who he is before a request, or nil.
+func (rt *router) tooOld(ctx huma.Context, c *call, w *session.Principal, now time.Time) *api.Problem {
 	p := rt.sessions.Aged(w, now)
-	if p == nil || slices.Contains(atAnyAge, op.OperationID) || isWatchWork(op) && rt.sessions.Needed(w, rt.warned) {
+	if p == nil || slices.Contains(atAnyAge, ctx.Operation().OperationID) || rt.answersWatch(ctx, w) {
 		return nil
 	}
 	if p.Code == "locked" && rt.sessions.NewlyLocked(w) && rt.notes.log != nil && rt.notes.staff(w.Person) {

@@ -190,11 +190,11 @@ inSmallCounty((seats) => {
     const until = Math.round((Date.now() + week) / 1000) + 7200;
     const sent = await qi.post('/v1/warnings', { terms: { hazard: 'flood', level: 'red', issuer: '县防指', advice: order, move: true, until, villages } });
     await button(kiosk, /洪水红色预警(?!已解除)/).waitFor();
+    for (const page of [desk, kiosk]) await sounds(page, 'announced');
     await sounds(tian, 'first');
     await button(ringing(tian), '收到').click();
     await button(desk, /洪水红色预警.*没叫应/).click();
     await desk.getByRole('main', { name: '叫应名单' }).getByText('1 个村已收到', { exact: true }).waitFor();
-    assert.equal(await asksPassword.count(), 0);
     await shot(desk, 'aged-roll');
     await qi.post(`/v1/warnings/${sent.id}/steps`, { step: 'end', version: sent.version });
     await asksPassword.waitFor();
@@ -207,17 +207,18 @@ inSmallCounty((seats) => {
     await button(desk, /^派村干部 田守业/).waitFor();
     await button(tian.getByRole('alertdialog', { name: /着火了/ }), /^我去/).click();
     await desk.getByText('还没有人答应去').waitFor({ state: 'detached' });
-    assert.equal(await asksPassword.count(), 0);
 
     const li = await county.as('disp-li');
     await li.post(`/v1/people/${li.id}/end`, { sign_out: true });
     await desk.getByText('值守已中断，本页收不到报警。').waitFor();
     await sounds(desk, 'ended');
     await shot(desk, 'ended-watch');
-    await button(desk, '重新登录').click();
+    await desk.getByRole('region', { name: '警情队列' }).getByText('还没签收').click();
+    await button(desk, /^签收/).click();
+    await desk.getByRole('dialog').getByText('刚才的操作还没有发出').waitFor();
     await desk.getByLabel('密码', { exact: true }).fill(password);
     await desk.keyboard.press('Enter');
     await desk.getByText('值守已中断').waitFor({ state: 'detached' });
-    await desk.getByText('已连接').first().waitFor();
+    await desk.getByRole('region', { name: '警情队列' }).getByText('还没签收').waitFor({ state: 'detached' });
   });
 });

@@ -42,6 +42,7 @@ function accessWords(l: Access, station: Namer): Words {
     what: [joined(what, l.whom && person(l.whom, l.whom_name))],
     note: joined(
       l.result === 'code_asked' && result,
+      l.numbers && say('access.count', { n: l.numbers }),
       l.public && say('access.public', { n: l.public }),
       l.gained && say('access.gained', { roles: roleWords(l.gained) }),
       l.lost && say('access.lost', { roles: roleWords(l.lost) }),

@@ -11,6 +11,7 @@
 </script>
 
 <Dialog title={say(same ? 'change.again' : 'change.title')} close={() => (desk.changing = false)}>
+  {#if same && desk.outbox.items.some((i) => i.state === 'saved')}<p class="notice" role="alert">{say('change.unsent')}</p>{/if}
   {#if !desk.session.refused}<p class="quiet">{say('change.keeps')}</p>{/if}
   <PasswordForm
     login={same ? desk.session.login : ''}

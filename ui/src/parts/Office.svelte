@@ -22,7 +22,10 @@
   const client = new Client(
     () => session.base,
     () => session.tokenFor(session.base),
-    (reading) => session.renewed(session.base, reading),
+    (reading, why) => {
+      if (!reading) [refusal, putOff] = [why ? reasonOf(why) : '', false];
+      return session.renewed(session.base, reading);
+    },
   );
   const nobody = new Client(
     () => '',
@@ -33,6 +36,8 @@
   let trouble = $state('');
   /** The dialog was closed, to read what is on the page. */
   let putOff = $state(false);
+  /** Why the last change needs a new sign-in. */
+  let refusal = $state('');
   const asked = new URLSearchParams(window.location.search).get('person');
 
   onMount(async () => {
@@ -50,6 +55,7 @@
   async function renew(login: string, word?: string, factor?: FactorProof): Promise<void> {
     const before = session.person?.id;
     await session.signInBy(login, word, session.bases(), factor);
+    refusal = '';
     if (session.person?.id !== before) window.location.reload(); // the page still holds what the other person had open
   }
 
@@ -67,6 +73,7 @@
   <IdleLock {session} base={() => session.base} enter={renew} />
   {#if session.lapsed && !session.locked && !putOff}
     <Dialog title={say('session.again')} close={() => (putOff = true)}>
+      {#if refusal}<p class="quiet">{refusal}</p>{/if}
       <PasswordForm login={session.login} button={say('door.enter')} enter={renew} />
     </Dialog>
   {/if}

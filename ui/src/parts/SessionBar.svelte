@@ -21,7 +21,7 @@
   </Bar>
 {:else if session.lapsed}
   <Bar kind="stale" role="alert" rank="silent">
-    <span><strong>{say('session.over')}</strong> {say('session.over.means')}</span>
+    <span>{say('session.over.means')} <strong>{say('session.over.other')}</strong></span>
     <button type="button" onclick={() => (desk.changing = true)}>{say('session.again')}</button>
   </Bar>
 {:else if session.ending}

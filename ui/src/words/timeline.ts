@@ -174,6 +174,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   if (line.kind === 'affected' || line.kind === 'rated') parts.unshift(partyWords(text(body['party'])));
   if (line.kind === 'declined' || line.kind === 'released' || body['reason'] === 'support') parts.push(reasonWords(text(body['reason'])));
   else if (line.kind === 'wave' && body['reason'] === aheadReason) parts.push(say('chase.ahead.wave'));
+  else if (line.kind === 'supervised' && !line.by) parts.push(sayName('clock', text(body['reason'])));
   else if (line.kind === 'wave' && body['reason'] === 'run card') parts.push(say('runcard.wave'));
   else if (body['reason'] === 'mistake') parts.push(line.kind === 'reopened' ? '' : say('reason.mistake'));
   else if (line.kind !== 'wave' || line.by || !body['continues']) parts.push(levelReason(text(body['reason'])));

@@ -50,6 +50,8 @@ type Line struct {
 	Gained []alerts.Role      `json:"gained,omitempty"`
 	Lost   []alerts.Role      `json:"lost,omitempty"`
 
+	Numbers int `json:"numbers,omitempty" doc:"how many telephone numbers an answer gave"`
+
 	Times int       `json:"times,omitempty" doc:"the line stands for this many that were not written singly"`
 	Since time.Time `json:"since,omitzero" doc:"when the first of them happened, the command ran, or it happened at the box"`
 }

@@ -46,7 +46,11 @@ func (w *Principal) AsDevice() string {
 // the credentials is on its way here the session goes on: otherwise one person's new password would silence every desk.
 func (s *Store) ended(w *Principal) bool {
 	if !w.ownDevice() {
-		return w.Kind.Trusted() && !s.station.Admits(w.Person, w.AsDevice(), w.ProvenAt)
+		since := w.ProvenAt
+		if w.shutOut { // the end of all her devices may be what has shut it out
+			since = w.began
+		}
+		return w.Kind.Trusted() && !s.station.Admits(w.Person, w.AsDevice(), since)
 	}
 	secret, here := s.station.CredentialsOf(w.Person)
 	return here && !strings.HasPrefix(w.Device, credentialsMark(secret, w.Method))

@@ -10,7 +10,7 @@ import (
 
 // A person's phones can end each other, and the one that does so may be an impostor's. So a phone that was ended in its own
 // person's name is only shut out: its card still opens sessions, which raise reports and follow those that this phone has made.
-// An end by an admin or a station, or of all her devices, leaves nothing. Staff have no such rest: only an admin lets their phones in.
+// An end by an admin or a station leaves nothing. Staff have no such rest: only an admin lets their phones in.
 
 // IsShutOut reports whether a device has been ended, and only by its own person.
 func (s *Store) IsShutOut(who alerts.PersonID, device string, letIn time.Time) bool {
@@ -19,7 +19,7 @@ func (s *Store) IsShutOut(who alerts.PersonID, device string, letIn time.Time) b
 		return false
 	}
 	endsAll := func(e alerts.Ending) bool {
-		return rights.EndsDevice(e, device, letIn) && (e.SignedOut || e.Ref.By != who)
+		return rights.EndsDevice(e, device, letIn) && e.Ref.By != who
 	}
 	p, known := s.station.Person(who)
 	return known && alerts.PublicSide(p.Roles) && !slices.ContainsFunc(station.Rights().Endings(who), endsAll)

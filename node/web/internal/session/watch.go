@@ -1,7 +1,6 @@
 package session
 
 import (
-	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -9,29 +8,31 @@ import (
 )
 
 // A watch never goes deaf. However old its session is, a page hears for as long as its person, role and device stand, and while
-// an alarm or a warning is open it reads and answers.
+// an alarm or a warning is open it reads and answers that.
 
 // MayListen returns the problem of a session that is too old for a new live connection, or nil. Open ones never end by age.
 func (s *Store) MayListen(w *Principal, now time.Time) *api.Problem {
-	if now.Before(w.Expires) || s.keepsWatch(w) {
+	if now.Before(w.Expires) || s.KeepsWatch(w) {
 		return nil
 	}
 	return expired(w, now)
 }
 
-// Needed reports whether w keeps a watch, and an alarm, a call for support or a warning that concerns it is open.
-func (s *Store) Needed(w *Principal, warned func(alerts.Subject) bool) bool {
+// Ringing returns the incidents that w can see, and whose alarm or call for support is open.
+func (s *Store) Ringing(w *Principal) (ids []alerts.IncidentID) {
 	rules := s.station.Rules()
-	rings := func(i *alerts.Incident) bool {
+	for _, i := range s.station.Open() {
 		open := i.AlarmOpen() || len(i.Support) > 0 && !i.SupportOver()
-		return open && rules.ClassOf(w.Subject, i) != ""
+		if open && rules.ClassOf(w.Subject, i) != "" {
+			ids = append(ids, i.ID)
+		}
 	}
-	return s.keepsWatch(w) && (slices.ContainsFunc(s.station.Open(), rings) || warned(w.Subject))
+	return ids
 }
 
-// keepsWatch is false for those who read everybody's incidents and are rung for none: a forgotten token of theirs must not go
+// KeepsWatch is false for those who read everybody's incidents and are rung for none: a forgotten token of theirs must not go
 // on reading. Nor must a desk's token of an older program, which a new password would not end.
-func (s *Store) keepsWatch(w *Principal) bool {
+func (s *Store) KeepsWatch(w *Principal) bool {
 	if w.Method.AtDesk() && !w.ownDevice() {
 		return false
 	}

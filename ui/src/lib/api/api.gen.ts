@@ -1174,6 +1174,10 @@ export interface AccessLineView {
    */
   n: number;
   /**
+   * how many telephone numbers an answer gave
+   */
+  numbers?: number;
+  /**
    * how many people of the public side it concerns; they are not named
    */
   public?: number;
@@ -4191,6 +4195,10 @@ export interface DeviceView {
    * last sign-in at this station, to the hour
    */
   seen_at: string;
+  /**
+   * for admins: another device of the person has ended it, and it only reports
+   */
+  shut_out?: boolean;
   /**
    * the station that lists it: each lists its own
    */

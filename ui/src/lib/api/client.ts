@@ -31,7 +31,7 @@ export class Client {
     private readonly base: () => string,
     private readonly token: () => string,
     /** Called when the station refuses the session. If it returns a promise, the request waits for that and is sent once more. */
-    private readonly onUnauthorized: (reading: boolean) => Promise<void> | undefined = () => undefined,
+    private readonly onUnauthorized: (reading: boolean, why?: Problem) => Promise<void> | undefined = () => undefined,
   ) {}
 
   /** Incidents in the answer have their long lists in pages, unless the station is older. */
@@ -168,7 +168,7 @@ export class Client {
       // A wrong password or code in the body has the same status.
       if (!(e instanceof Problem && e.status === 401) || e.body.where) throw e;
       const reading = method === 'GET';
-      const signedIn = reading && this.token() && this.token() !== token ? Promise.resolve() : this.onUnauthorized(reading);
+      const signedIn = reading && this.token() && this.token() !== token ? Promise.resolve() : this.onUnauthorized(reading, e);
       if (!signedIn) throw e;
       if (!reading) return signedIn.then(send, () => Promise.reject(e));
       const key = JSON.stringify([path, more]);

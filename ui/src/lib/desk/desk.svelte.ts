@@ -86,6 +86,7 @@ export class Desk {
   changing = $state(false);
   /** Resolves with the first welcome. */
   readonly connected: Promise<void>;
+  #acted = false;
   #welcomed: () => void = () => undefined;
   #retryTimer?: ReturnType<typeof setTimeout>;
   /** These also run in a hidden tab: the connection and the warnings depend on what they read. */
@@ -116,7 +117,7 @@ export class Desk {
     this.client = new Client(
       () => this.feed.base,
       () => this.session.tokenFor(this.feed.base),
-      (reading) => this.session.renewed(this.feed.base, reading),
+      (reading) => this.#onUnauthorized(reading),
     );
     this.photos = new Photos((hash) => this.client.picture(hash));
     // A resident's phone learns its id from the station, which may answer after the first report was written.
@@ -182,6 +183,7 @@ export class Desk {
   /** Sends an alert at once; photo and voice message follow as a note on its incident. */
   raise(body: RaiseBody, photo?: Blob, voice?: Blob): Promise<Item> {
     const id = newID();
+    this.#acted = true;
     const alert = this.outbox.put(id, '/v1/alerts', body);
     if (photo ?? voice) void this.do(incidentOf(id), enclosing(photo, voice), photo, voice);
     return alert;
@@ -189,6 +191,7 @@ export class Desk {
 
   /** to is an incident's id, or incidentOf an alert of this page. */
   do(to: string, action: Action, photo?: Blob, voice?: Blob, id = newID()): Promise<Item> {
+    this.#acted = true;
     const reported = to.startsWith(incidentOf(''));
     const incident = (reported && this.outbox.items.find((x) => incidentOf(x.id) === to)?.incident) || to;
     // Whoever answers an alarm is asked for the device's position. The answer does not wait for it.
@@ -372,6 +375,12 @@ export class Desk {
   /** If the request fails, LinkBar already shows the lost connection. */
   async #loadMesh(): Promise<void> {
     await this.county.loadMesh(this.client).catch(() => undefined);
+  }
+
+  /** What the person has just done waits in the outbox for the password, so he is asked for it; its repetitions do not ask again. */
+  #onUnauthorized(reading: boolean): Promise<void> | undefined {
+    if (!reading && this.#acted && this.session.way === 'password') [this.changing, this.#acted] = [true, false];
+    return this.session.renewed(this.feed.base, reading);
   }
 
   #onSessionEnded(): void {

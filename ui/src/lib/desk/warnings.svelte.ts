@@ -1,6 +1,7 @@
 import { untrack } from 'svelte';
 import type { WarningList, WarningView } from '../api/api';
 import { Problem } from '../api/client';
+import type { Tone } from '../sound/sound.svelte';
 import { wait } from '../time/backoff';
 import { clock, timeLeft } from '../time/clock.svelte';
 import { poll } from '../time/poll';
@@ -17,6 +18,10 @@ const endShownFor = 3_600_000;
 /** Whether it is open or has just ended. A page may have lost its link since, and a desk's person is sent older ones, too. */
 export const isCurrent = (w: WarningView): boolean =>
   w.state === 'open' || (timeLeft(w.state === 'ended' ? w.changed_at : w.terms.until * 1000, clock.now) ?? 0) > -endShownFor;
+
+/** One tone for each open warning, and another when it calls the person. It does not repeat, so it is never taken for an alarm's. */
+export const warningChimes = (list: WarningView[]): [string, Tone][] =>
+  list.filter((w) => w.state === 'open').map((w) => [`warning/${w.id}/${w.asked}/${Boolean(w.mine)}`, 'announced']);
 
 /**
  * Warnings keeps the warnings (预警) that a person may see up to date. It keeps them when the link is lost, and is empty at an older

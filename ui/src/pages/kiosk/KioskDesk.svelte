@@ -6,7 +6,7 @@
   import { bySeverity, type Ringing } from '../../lib/duty/alarms.svelte';
   import { confirmedFirst } from '../../lib/incident/confirmed';
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { isCurrent, Warnings } from '../../lib/desk/warnings.svelte';
+  import { isCurrent, Warnings, warningChimes } from '../../lib/desk/warnings.svelte';
   import OneBar from '../../parts/OneBar.svelte';
   import { say } from '../../words/words.svelte';
   import Foot from './Foot.svelte';
@@ -32,6 +32,10 @@
   const page = new VillagePage(() => desk, () => visit.station);
   const warnings = new Warnings(() => desk);
   let presses: number[] = [];
+
+  $effect(() => {
+    desk.warningTones = warningChimes(warnings.list);
+  });
 
   const receipt = $derived(visit.front.at === 'call' || visit.front.at === 'found');
 

@@ -53,7 +53,7 @@ export class Warned {
     });
   }
 
-  readonly list: WarningView[] = $derived.by(() => (isShutOut(this.desk) || this.desk.session.reportsOnly ? [] : this.#warnings.list.filter(isCurrent)));
+  readonly list: WarningView[] = $derived.by(() => (isShutOut(this.desk) ? [] : this.#warnings.list.filter(isCurrent)));
 
   /** The gravest warning that waits for this person's answer. */
   get asking(): WarningView | undefined {

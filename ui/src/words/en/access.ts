@@ -28,6 +28,7 @@ export const enAccess: Record<keyof typeof zhAccess, string> = {
   'access.nobody.log': 'The system',
   'access.other': 'Another action',
   'access.numbers': 'Got many telephone numbers',
+  'access.count': '{n} numbers',
   'access.public': '{n} of the public side',
   'access.gained': 'given: {roles}',
   'access.lost': 'taken: {roles}',

@@ -46,6 +46,7 @@ export const enPeople = {
   'devices.none': 'This station has seen no device of this person',
   'devices.seen': 'Last used {at}, {station}',
   'devices.this': 'this one',
+  'devices.shut': 'shut out by another device in this name, and only reports. Ask which one is the person’s own',
   'devices.end': 'End',
   'devices.end.one': 'End {device}',
 

@@ -27,6 +27,7 @@ export const zhAccess = {
   'access.nobody.log': '系统',
   'access.other': '其他操作',
   'access.numbers': '取得一批电话号码',
+  'access.count': '{n} 个号码',
   'access.public': '群众 {n} 人',
   'access.gained': '授予：{roles}',
   'access.lost': '收回：{roles}',

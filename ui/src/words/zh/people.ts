@@ -46,6 +46,7 @@ export const zhPeople = {
   'devices.none': '本站没有见过此人的设备',
   'devices.seen': '最近使用 {at}，{station}',
   'devices.this': '就是这台',
+  'devices.shut': '已被名下另一台设备停用，只能上报。请问清哪一台是本人的',
   'devices.end': '停用',
   'devices.end.one': '停用 {device}',
 

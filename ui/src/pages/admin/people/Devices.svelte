@@ -22,7 +22,7 @@
     {#each devices as d (d.device)}
       <li>
         <span>
-          <strong>{nameOf(d)}</strong>{#if d.this} · {say('devices.this')}{/if}
+          <strong>{nameOf(d)}</strong>{#if d.this} · {say('devices.this')}{/if}{#if d.shut_out} · {say('devices.shut')}{/if}
           <span class="quiet">{say(onlyRings(d) ? 'devices.made' : 'devices.seen', { at: when(d.seen_at), station: stationName(d.station) })}</span>
         </span>
         <button type="button" aria-label={say('devices.end.one', { device: nameOf(d) })} onclick={() => end(d.device, nameOf(d))}>{say('devices.end')}</button>

@@ -1,7 +1,7 @@
 import type { WarningView } from '../../../lib/api/api';
 import { tab } from '../../../lib/browser/storage';
 import type { Desk } from '../../../lib/desk/desk.svelte';
-import { Warnings } from '../../../lib/desk/warnings.svelte';
+import { Warnings, warningChimes } from '../../../lib/desk/warnings.svelte';
 
 const storedAs = 'hive.dispatch.roll';
 
@@ -12,9 +12,9 @@ export class WarningDesk {
 
   constructor(desk: () => Desk) {
     this.warnings = new Warnings(desk);
-    // The tone sounds once, so that it is never taken for an alarm's.
+    // A warning sounds when it comes, and again when it calls this desk.
     $effect(() => {
-      desk().warningTones = this.asking.map((w) => [`warning/${w.id}/${w.asked}`, 'announced']);
+      desk().warningTones = warningChimes(this.warnings.list);
     });
   }
 
