@@ -37,6 +37,8 @@ export class Outbox {
   #running = false;
   /** Frames about events whose request has not returned yet: where they are stored, and why they were refused. */
   #earlyKept = new Map<string, Kept>();
+  /** The paths whose items this round leaves until the person signs in. They hold up no others: an alarm needs no password. */
+  #wantPassword = new Set<string>();
   #earlyRefused = new Map<string, ProblemBody>();
   #flushAgain = false;
   /** Set during an upload: resolves when the alerts that were raised meanwhile have been tried. */
@@ -115,9 +117,11 @@ export class Outbox {
     try {
       do {
         this.#flushAgain = false;
+        this.#wantPassword.clear();
         // Alerts go first, so that no action holds them up; uploads go last, as they are slow on a weak connection.
         const waiting = this.items.filter((i) => (isRepeated(i) ? Date.now() - (i.sentAt ?? 0) >= unkeptAfter : i.state === 'saved' && !waits(i)));
         for (const item of waiting.sort((a, b) => turnOf(a) - turnOf(b))) {
+          if (this.#wantPassword.has(item.path)) continue;
           const sent = await (uploads(item) ? this.#sendSlow(item) : this.#send(item));
           // An alert that was raised meanwhile waits neither for the other actions nor for the next try of this one.
           if (!isAlert(item) && this.items.some((i) => isAlert(i) && i.state === 'saved' && !i.tries)) {
@@ -130,7 +134,7 @@ export class Outbox {
           }
         }
       } while (this.#flushAgain);
-      if (this.items.some(isRepeated)) this.#timer = setTimeout(() => void this.flush(), unkeptAfter);
+      if (this.#wantPassword.size > 0 || this.items.some(isRepeated)) this.#timer = setTimeout(() => void this.flush(), unkeptAfter);
     } finally {
       this.#running = false;
       this.#earlyKept.clear();
@@ -274,6 +278,10 @@ export class Outbox {
       if (isKept(item.kept)) await this.#erase(item.id);
       return true;
     } catch (e) {
+      if (e instanceof Problem && e.status === 401 && !isAlert(item)) {
+        this.#wantPassword.add(item.path);
+        return true;
+      }
       if (!(e instanceof Problem) || !isFinal(e.status)) return false;
       const less = isAlert(item) ? withoutDetail(item.body as RaiseBody, e.body) : undefined;
       if (less) {

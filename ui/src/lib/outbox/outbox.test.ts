@@ -243,6 +243,21 @@ describe('outbox', () => {
     expect(item.state).toBe('saved');
   });
 
+  it('answers an alarm while the actions of another incident wait for the password, and keeps those in order', async () => {
+    let signedIn = false;
+    const sent: string[] = [];
+    const box = outbox(async (path, body) => {
+      if (path === '/lamp' && !signedIn) throw new Problem(401, {});
+      sent.push((body as { id: string }).id);
+      return taken();
+    });
+    for (const [id, path] of [['c1', '/lamp'], ['c2', '/lamp'], ['c3', '/fire']] as const) await box.put(id, path, { kind: 'note', words: id });
+    await vi.waitFor(() => expect(sent).toEqual(['c3']));
+    signedIn = true;
+    await box.flush();
+    await vi.waitFor(() => expect(sent).toEqual(['c3', 'c1', 'c2']));
+  });
+
   it('accepts a frame that arrives before the response to its request', async () => {
     const box = outbox(async () => {
       box.kept('e1', { here: true, near: 4, recorded: true, index: 7 });
