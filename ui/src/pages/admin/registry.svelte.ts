@@ -172,7 +172,7 @@ export class Registry {
   }
 
   invite(id: string, proof: object = {}): Promise<Invitation> {
-    return this.client.change<Invitation>(`/v1/people/${id}/invitation`, proof);
+    return this.client.post<Invitation>(`/v1/people/${id}/invitation`, proof);
   }
 
   /** Invites the person who is signed in, with password and code, or without a password with the security key. */
