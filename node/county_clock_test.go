@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/cluster/memnet"
 	"hivemesh/node/api"
 )
 
@@ -137,3 +138,7 @@ func TestAPostWithoutATimeServerSaysSo(t *testing.T) {
 		}
 	})
 }
+
+type withoutTimeServer struct{ *memnet.Host }
+
+func (withoutTimeServer) Synchronised() bool { return false }

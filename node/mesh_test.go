@@ -174,10 +174,6 @@ type withTimeServer struct{ *memnet.Host }
 
 func (withTimeServer) Synchronised() bool { return true }
 
-type withoutTimeServer struct{ *memnet.Host }
-
-func (withoutTimeServer) Synchronised() bool { return false }
-
 // startAt starts a station on a machine.
 func (m *mesh) startAt(name, machine string) {
 	m.t.Helper()
