@@ -194,3 +194,18 @@ func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *presence.Whe
 		}
 	}
 }
+
+func (n *Notifier) replyLocked(l *ladder, text string) {
+	w := n.way(api.BySMS)
+	if l.Replies < maxReplies && w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident), Text: text, Key: replyKey}) == nil {
+		l.Replies++
+		n.spendLocked(w, l)
+	}
+}
+
+// textLocked answers a lifeline's text.
+func (n *Notifier) textLocked(number, text string) {
+	if n.way(api.BySMS).queue.Put(notifiers.Message{To: number, Text: text}) != nil {
+		n.cfg.Monitor.Dropped(api.BySMS, "queue_full") // she is rung back all the same
+	}
+}

@@ -50,6 +50,7 @@ type step struct {
 	// Dialled has the keys of the summonses that the line has called him for. Each keeps its place among its wave's calls.
 	Dialled []string `json:"dialled,omitempty"`
 
+	wave   int               // of that summons
 	queued notifiers.Message // that summons
 	ending bool              // the end is in the queue
 
@@ -100,7 +101,7 @@ func (n *Notifier) summonLocked(w *way, i *alerts.Incident, l *ladder, s alerts.
 	l.Alarm, l.Title, l.Revision, l.OverAt, l.heldFor = i.AlarmOpen(), n.bell.NoticeOf(i).Title(), bell.Revision(i), time.Time{}, ""
 	st := l.step(w.step())
 	st.Summons, st.Sent, st.At, st.queued, st.ending, st.Inherited = bell.Key(s), false, time.Now(), m, false, false
-	st.Support, st.ByLine = st.Support || s.Support, w.name == byLine
+	st.wave, st.Support, st.ByLine = s.Wave, st.Support || s.Support, w.name == byLine
 }
 
 // wanted is asked by a queue before each attempt.

@@ -1,10 +1,7 @@
 package notify
 
 import (
-	"cmp"
-	"context"
 	"errors"
-	"slices"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -98,38 +95,4 @@ func (n *Notifier) speechOf(r *ringing) sipline.Speech {
 		return n.endingNow(k)
 	}
 	return s
-}
-
-// onLineCall takes a call to the line as onCall does. Somebody whom the station has called hears his message, and can answer it.
-func (n *Notifier) onLineCall(ctx context.Context, from string) (s sipline.Speech) {
-	forHelp := n.cfg.OnCall(ctx, from, n.returnsCall(from) || n.lineTester.JustCalled(from)) != ""
-	if k, wave := n.calledAbout(from); k != (ladderKey{}) {
-		s = n.speechFor(k, wave, func() {})
-	}
-	if tried := n.warnedAt(from); len(tried) > 0 && s.OnKey == nil { // an open alarm goes first
-		s = n.warningSpeech(tried[0], func() {})
-	}
-	if forHelp {
-		s.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), s.Say)
-	}
-	return s
-}
-
-// calledAbout returns the ladder that a caller most likely means, or the zero key: an open one before one that is over, one that he
-// has not answered before the others, and then the latest.
-func (n *Notifier) calledAbout(from string) (_ ladderKey, wave int) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	called := slices.DeleteFunc(n.calledLocked(from), func(l *ladder) bool { return isPlace(l.Person) })
-	if len(called) == 0 {
-		return ladderKey{}, 0
-	}
-	unanswered := func(l *ladder) bool {
-		i, known := n.bell.View.Shown(l.Incident)
-		return known && i.MergeTarget(n.bell.View.Shown).Answers[l.Person].Event.IsZero()
-	}
-	l := slices.MinFunc(called, func(a, b *ladder) int {
-		return cmp.Or(trueFirst(a.OverAt.IsZero(), b.OverAt.IsZero()), trueFirst(unanswered(a), unanswered(b)), b.CalledAt.Compare(a.CalledAt))
-	})
-	return l.ladderKey, l.step(api.ByCall).queued.Wave
 }

@@ -13,7 +13,6 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/internal/notify/lifeline"
-	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 	"hivemesh/node/sheet"
 	"hivemesh/node/textfile"
@@ -99,8 +98,10 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 		return err
 	case reply == "":
 		n.askBack(number, passedOn)
-	case n.way(api.BySMS).queue.Put(notifiers.Message{To: t.From, Text: reply}) != nil:
-		n.cfg.Monitor.Dropped(api.BySMS, "queue_full") // she is rung back all the same
+	default:
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		n.textLocked(t.From, reply)
 	}
 	return nil
 }
@@ -205,14 +206,6 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 		return bell.Going, nil
 	}
 	return "", nil
-}
-
-func (n *Notifier) replyLocked(l *ladder, text string) {
-	w := n.way(api.BySMS)
-	if l.Replies < maxReplies && w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident), Text: text, Key: replyKey}) == nil {
-		l.Replies++
-		n.spendLocked(w, l)
-	}
 }
 
 // onKey takes the key that somebody pressed during a call, and returns what to tell him. Who is going is rung again at the end.

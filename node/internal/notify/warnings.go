@@ -3,9 +3,7 @@ package notify
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -19,7 +17,6 @@ import (
 	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers"
-	"hivemesh/node/sheet"
 )
 
 // Package warning says whom to try. Its tries are messages of no incident, which a queue takes only while no alarm waits, and a
@@ -257,40 +254,4 @@ func (n *Notifier) answerWarning(ctx context.Context, t warning.Try, here bool, 
 		n.log.Warn("answer to a warning not kept", zap.String("warning", t.Warning), zap.Error(err))
 	}
 	return err
-}
-
-func (n *Notifier) warnedAt(from string) []warning.Try {
-	number := sheet.PlainPhone(from)
-	return n.cfg.Warnings.TriedAt(func(who alerts.PersonID) bool { return number != "" && n.numberOf(who) == number })
-}
-
-var (
-	// A text with more words than these is an answer, and may be news too.
-	onlyAnswers = regexp.MustCompile(`^(已?收到了?)?([我人]?不在(村[里子上]?|家)?)?$`)
-	saysAway    = regexp.MustCompile(`^(已?收到了?)?[我人]?(不在家?$|不在村)`)
-	saysGotIt   = regexp.MustCompile(`^(好的?)?[我已]?收到`)
-	// These are an alarm's answers too.
-	saysYes = regexp.MustCompile(`(?i)^回?(1|好的?|知道了?|明白了?|ok)$`)
-	saysNo  = regexp.MustCompile(`^回?2$`)
-)
-
-// onWarningText takes a text for the answer to the warnings that its writer was sent. It reports whether the text is nothing else.
-func (n *Notifier) onWarningText(ctx context.Context, from, body string) (taken bool, err error) {
-	number, words := sheet.PlainPhone(from), bare(body)
-	n.mu.Lock()
-	noAlarm := len(n.openFor(number, nil)) == 0
-	n.mu.Unlock()
-	away := saysAway.MatchString(words) || noAlarm && saysNo.MatchString(words)
-	here := saysGotIt.MatchString(words) || noAlarm && saysYes.MatchString(words)
-	if !away && !here {
-		return false, nil
-	}
-	tried := n.warnedAt(from)
-	for _, t := range tried {
-		var refused *api.Problem
-		if err := n.answerWarning(ctx, t, !away, api.BySMS); err != nil && !errors.As(err, &refused) {
-			return false, err
-		}
-	}
-	return len(tried) > 0 && (isPlainReply(body) || onlyAnswers.MatchString(words)), nil
 }
