@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -153,3 +154,6 @@ func (c *exchangeCounty) dispatcherDoes(in alerts.IncidentID, action alerts.Body
 }
 
 func sipLines(lines int) Notifiers { return Notifiers{SIP: &config.SIP{Lines: lines}} }
+
+// villageOf returns the floodVillage of a row of the roll.
+func villageOf(row api.WarningRow) string { return "v" + strings.Trim(row.Village.Name, "第村") }
