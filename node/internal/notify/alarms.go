@@ -32,6 +32,7 @@ type alarm struct {
 	seen     map[string]time.Time // when this station first saw each summons
 	summoned []summoned           // those who matter most first
 	homes    map[alerts.StationID]bool
+	there    map[alerts.StationID]bool // see livesThere
 	lookedAt time.Time
 
 	source quota.Source       // that pays for it; none once it is confirmed
@@ -48,6 +49,8 @@ type summoned struct {
 	first  bool // fills a gap of the run card
 	nth    int  // in his wave, from 0
 }
+
+func (s summoned) forRunCard() bool { return s.ByName && s.first }
 
 // urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment or a call for support.
 func urgent(i *alerts.Incident) bool { return i.AlarmOpen() && i.Grade <= alerts.Grade2 }
@@ -164,7 +167,7 @@ func (n *Notifier) assigned(i *alerts.Incident, at *presence.Whereabouts) []pers
 func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 	rules, countyTime := n.bell.County.Rules(), n.bell.Now()
 	wanted := rules.Wanted(a.Incident, n.bell.Listener)
-	a.summoned, a.lookedAt = nil, now
+	a.summoned, a.there, a.lookedAt = nil, map[alerts.StationID]bool{}, now
 	for _, p := range among {
 		s, ok := rules.SummonsFor(a.Incident, p.who, countyTime)
 		if !ok || s.Event.IsZero() && !urgent(a.Incident) {

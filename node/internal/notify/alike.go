@@ -42,6 +42,13 @@ func (n *Notifier) toldOfAlikeLocked(a *alarm) map[recipient]bool {
 			}
 		}
 	}
+	for _, w := range n.ways {
+		for _, o := range w.queue { // of the alarms before this one
+			if to := (recipient{o.key.Person, o.key.step}); o.about != nil && isAlike(o.about.ID) && !told[to] {
+				told[to] = false
+			}
+		}
+	}
 	return told
 }
 

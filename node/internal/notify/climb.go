@@ -20,7 +20,7 @@ const (
 	// maxTexts and maxCalls are for each wave: one SIM card sends a text in seconds and makes a call in a minute.
 	maxTexts = 20
 	maxCalls = 3
-	// maxLineCalls is for each wave, and includes the modem's.
+	// maxLineCalls are a wave's first calls, and include the modem's. The line goes on beyond them.
 	maxLineCalls = 30
 	// maxExplained is for how many people of a wave the desk is told why they were not rung.
 	maxExplained = 100
@@ -35,6 +35,7 @@ type climb struct {
 	taken   map[[2]string]int // by way and summons: places that are used or reserved
 	numbers map[string]alerts.PersonID
 	rows    []api.DeliveryUpdate
+	afar    []*owed // further people who are not of the incident's village
 }
 
 // climbLocked takes the next step for everybody who is due.
@@ -51,11 +52,8 @@ func (n *Notifier) climbLocked(a *alarm, now time.Time) {
 			if st.Summons != "" && !st.ByLine {
 				c.taken[[2]string{way, st.Summons}]++
 			}
-			if st.Summons != "" && way == api.ByCall && !slices.Contains(st.Dialled, st.Summons) {
+			if st.Summons != "" && way == api.ByCall && !st.Further {
 				c.taken[[2]string{byLine, st.Summons}]++
-			}
-			for _, key := range st.Dialled {
-				c.taken[[2]string{byLine, key}]++
 			}
 		}
 	}
@@ -68,6 +66,9 @@ func (n *Notifier) climbLocked(a *alarm, now time.Time) {
 			}
 			c.person(s, age, why)
 		}
+	}
+	for _, o := range c.afar {
+		n.oweLocked(n.way(byLine), o)
 	}
 	if len(c.rows) > 0 {
 		n.cfg.Presence.ReportDelivery(a.ID, c.rows)
@@ -104,40 +105,45 @@ func (c *climb) person(s summoned, age time.Duration, whyNot string) {
 			texted, callDue = texted || c.worksLocked(api.BySMS), c.callDue(s, age)
 		}
 	}
-	if age >= textAfter && c.worthACall(s) {
-		c.chooseCall(s, age, whyNot, byModem, callDue)
-	}
 	if l := c.ladders[ladderKey{c.alarm.ID, id}]; l.took(api.BySMS, s.Summons) != nil && l.Steps[api.BySMS].Sent {
 		texted = true
 	}
-	if !named && !texted && age >= overflowAfter && c.others.sendsOverflow && !c.sentElsewhere(c.alarm.Incident, s, api.BySMS) {
+	untexted := !named && !texted && age >= overflowAfter && !c.sentElsewhere(c.alarm.Incident, s, api.BySMS)
+	if untexted && c.others.sendsOverflow {
 		c.try(s, api.ByWebhook, whyNot, maxPerWave)
+	}
+	switch {
+	case age >= textAfter && c.worthACall(s):
+		c.chooseCall(s, age, whyNot, byModem, callDue)
+	case untexted && !c.others.sendsOverflow && whyNot == "" && age >= textAfter+callAfter:
+		c.callInPlaceOfText(s)
 	}
 }
 
-// try hands a summons to a way, or tells the desk why not. It reports whether that way has dealt with it: it has it, will get it,
-// or withholds it from all ways that send texts.
+// try owes a person a summons by a way, or tells the desk why not. The way takes most people of a wave; the line's others are
+// further people. try reports whether that way has dealt with it: it has it, will get it, or withholds it from all ways that send texts.
 func (c *climb) try(s summoned, name, whyNot string, most int) bool {
-	w, place, from := c.way(name), [2]string{name, bell.Key(s.Summons)}, c.alarm.payerFor(s.Summons)
+	w, k, place := c.way(name), ladderKey{c.alarm.ID, s.who.Person}, [2]string{name, bell.Key(s.Summons)}
 	step, held := w.step(), ""
+	failed := c.ladders[k].took(step, s.Summons) != nil // it has its place, and the desk knows
+	beyond := !failed && c.taken[place] >= most
+	price := c.costOf(s, beyond)
 	switch {
-	case c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(step, s.Summons) != nil, c.sentElsewhere(c.alarm.Incident, s, step):
+	case c.hasLocked(k, step, s.Summons), c.sentElsewhere(c.alarm.Incident, s, step):
 		return true
 	case whyNot != "":
-	case c.alarm.isAlike(s.who.Person, step, s.Summons):
+	case c.alarm.isAlike(s.who.Person, step, s.Summons) && !failed:
 		held = api.BellAlike
 		c.taken[place]++ // or each of ten alarms would take the next twenty people
-	case c.taken[place] >= most:
+	case beyond && name != byLine:
 		whyNot = api.BellNotNearest
-	case !c.withinBudgetLocked(name, c.alarm.AlarmOpen() || s.Support):
-		held = api.BellBudget
-	case !c.hasShareLocked(name, from):
-		held = api.BellShare
+	default:
+		held = c.heldLocked(w, price)
 	}
 	c.noteHeld(c.alarm, w, s.who.Person, s.Summons, held)
 	if held != "" {
 		c.explain(s, step, held)
-		return held != api.BellBudget
+		return held != api.BellBudget && held != api.BellCardLimit
 	}
 	if whyNot != "" {
 		if name != api.ByCall { // the text's row has said it, and a modem calls few
@@ -145,13 +151,40 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 		}
 		return false
 	}
-	c.taken[place]++
-	c.explain(s, step, api.BellWaiting)
-	l := c.ladderLocked(c.alarm.Incident, s.who.Person)
-	if l.step(step); c.hasRoomLocked(w, from) {
-		c.summonLocked(w, c.alarm.Incident, l, s.Summons, c.summonsTextLocked(step, c.alarm.Incident, l, s))
+	if !failed {
+		c.taken[place]++
+		c.explain(s, step, api.BellWaiting)
+	}
+	o := c.summonsLocked(w, c.alarm, s.who.Person, s.Summons, price, func(l *ladder) string { return c.summonsTextLocked(step, c.alarm.Incident, l, s) })
+	if beyond || price.extra {
+		o.rank = further
+	}
+	if beyond && !c.livesThere(s) {
+		c.afar = append(c.afar, o)
+	} else {
+		c.oweLocked(w, o)
 	}
 	return true
+}
+
+// costOf returns what a summons counts against. Support and the run card are never extra.
+func (c *climb) costOf(s summoned, beyond bool) cost {
+	price := cost{use: forTask, incident: c.alarm.ID, source: c.alarm.payerFor(s.Summons), further: beyond}
+	if c.alarm.AlarmOpen() || s.Support {
+		price.use = forAlarm
+	}
+	price.extra = c.alarm.callsAgain(s) || beyond && !s.Support && !s.forRunCard()
+	return price
+}
+
+// livesThere reports whether a person's home is in the incident's village.
+func (c *climb) livesThere(s summoned) bool {
+	there, known := c.alarm.there[s.who.Home]
+	if !known {
+		there = c.bell.County.StandsInVillage(s.who.Home, c.alarm.Raised.Place)
+		c.alarm.there[s.who.Home] = there
+	}
+	return there
 }
 
 func (c *climb) explain(s summoned, way, why string) {

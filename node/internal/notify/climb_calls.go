@@ -14,8 +14,7 @@ func (c *climb) worthACall(s summoned) bool {
 	if !urgent(c.alarm.Incident) {
 		return s.Support
 	}
-	forRunCard, inPlaceOfText := s.ByName && s.first, c.servesCellOf(c.alarm.Incident) && c.getsNoText(s)
-	return s.Support || c.alarm.Grade == alerts.Grade1 || forRunCard || inPlaceOfText
+	return s.Support || c.alarm.Grade == alerts.Grade1 || s.forRunCard() || c.servesCellOf(c.alarm.Incident) && c.getsNoText(s)
 }
 
 func (c *climb) getsNoText(s summoned) bool {
@@ -43,38 +42,29 @@ func (c *climb) chooseCall(s summoned, age time.Duration, whyNot string, byModem
 	}
 }
 
-// call hands a summons to the line or the modem, or keeps a place for it, so that nobody further away takes that.
+// call owes a call by the line or the modem, or keeps a place for it, so that nobody further away takes that.
 func (c *climb) call(s summoned, way, whyNot string, due bool) {
-	l, place, most := c.ladders[ladderKey{c.alarm.ID, s.who.Person}], [2]string{way, bell.Key(s.Summons)}, maxCalls
+	k, place, most := ladderKey{c.alarm.ID, s.who.Person}, [2]string{way, bell.Key(s.Summons)}, maxCalls
 	if way == byLine {
 		most = maxLineCalls
 	}
-	if way == byLine && l.dialledFor(s.Summons) {
-		taken := c.taken[place] // his own place is among them
-		defer func() { c.taken[place] = taken }()
-		most = taken + 1
-	}
-	wouldDial := way == byLine && whyNot == "" && c.taken[place] < most
+	begun := c.ladders[k].took(api.ByCall, s.Summons) != nil
 	switch {
-	case l.took(api.ByCall, s.Summons) != nil:
-	case way == byLine && c.sentElsewhere(c.alarm.Incident, s, api.ByCall):
+	case !begun && way == byLine && c.sentElsewhere(c.alarm.Incident, s, api.ByCall):
 		c.taken[place]++
-	case due && (!wouldDial || c.isFree(s)):
+	case begun, due:
 		c.try(s, way, whyNot, most)
 	case whyNot == "":
 		c.taken[place]++
 	}
 }
 
-// isFree reports whether a person is in no call of this station. A warning's call is put off for any alarm, and a limited
-// source's for a confirmed one.
-func (c *climb) isFree(s summoned) bool {
-	r := c.callToLocked(c.numberOf(s.who.Person))
-	confirmed := !c.alarm.payerFor(s.Summons).Limited()
-	if r != nil && (isWarning(r.Message) || confirmed && c.isLimitedLocked(r.Message)) {
-		r.hangUp(errGaveWay)
+// callInPlaceOfText has the line call somebody for whom an orange alarm had no text left, as one of its further people.
+func (c *climb) callInPlaceOfText(s summoned) {
+	mine := c.others.hasLine && !c.others.otherLine && !c.ladders[ladderKey{c.alarm.ID, s.who.Person}].lineFailed()
+	if mine && urgent(c.alarm.Incident) && !c.sentElsewhere(c.alarm.Incident, s, api.ByWebhook) {
+		c.try(s, byLine, "", 0)
 	}
-	return r == nil
 }
 
 // callDue reports whether a person whom the modem has taken on has had time to answer his text.

@@ -62,7 +62,7 @@ func (n *Notifier) Devices() (modemState, loudspeaker string) {
 	}
 	if len(n.cfg.Settings.Loudspeaker) > 0 {
 		w := n.way(byLoudspeaker) // nil: its program is missing
-		loudspeaker = deviceState(w != nil && w.queue.Fault() == nil)
+		loudspeaker = deviceState(w != nil && w.trouble() == nil)
 	}
 	return modemState, loudspeaker
 }
@@ -94,7 +94,7 @@ func (n *Notifier) troubles() (out []monitor.Trouble) {
 			"The loudspeaker does not play: its last announcement failed. Check the sound card and its cable, and the chosen card under Look into the box.")
 	}
 	for _, w := range n.ways {
-		if fault := w.queue.Fault(); fault != nil && (w.group || w.name == api.ByWebhook) {
+		if fault := w.trouble(); fault != nil && (w.group || w.name == api.ByWebhook) {
 			why := alerts.Textf("连不上对方，或对方暂时不收。请检查本站能不能上网", "the receiver is out of reach or busy. Check that station's internet access")
 			if errors.Is(fault, notifiers.ErrPermanent) {
 				why = alerts.Textf("对方拒收。请向平台或群主核对地址和密钥是否还有效", "the receiver refuses them. Ask its owner whether the address and the secret still hold")

@@ -2,9 +2,9 @@ package notify
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -15,13 +15,17 @@ import (
 )
 
 const (
-	// keptFor is how long a ladder is kept after its end, which is retried so long. A late reply or a returned call still finds it.
+	// keptFor is how long a ladder is kept after its end. A late reply or a returned call still finds it.
 	keptFor = 15 * time.Minute
+	// endOwedFor is how long it is kept while the end is owed, which may wait for a warning's first calls or for the card.
+	endOwedFor = time.Hour
+	// maxCodes limits the invitations and sign-in codes that wait for the modem.
+	maxCodes = 10
+
+	endKey = "end"
 	// correctionKey begins the key of a correction.
 	correctionKey = "corrected "
 )
-
-func isCorrection(m notifiers.Message) bool { return strings.HasPrefix(m.Key, correctionKey) }
 
 func (n *Notifier) sortedLaddersLocked() []*ladder {
 	return slices.SortedFunc(maps.Values(n.ladders), func(a, b *ladder) int {
@@ -29,13 +33,14 @@ func (n *Notifier) sortedLaddersLocked() []*ladder {
 	})
 }
 
-// followUpLocked tells those who were summoned of a correction or of the end, by the same ways and after all new summonses.
+// followUpLocked tells those who were summoned of a correction or of the end, by the same ways.
 func (n *Notifier) followUpLocked(open []*alarm, now time.Time) {
 	if len(n.ladders) == 0 {
 		return
 	}
 	at := n.cfg.Presence.Whereabouts()
-	var later []func()
+	var numbers []string
+	toCall := map[string][]end{}
 	for _, l := range n.sortedLaddersLocked() {
 		i, known := n.bell.View.Shown(l.Incident)
 		ending := bell.Done
@@ -53,19 +58,24 @@ func (n *Notifier) followUpLocked(open []*alarm, now time.Time) {
 				n.passOnLocked(i, l, at, open)
 			}
 			fallthrough
-		case now.Sub(l.OverAt) < keptFor:
-			if n.isComing(l) {
-				n.endLocked(i, l, ending)
-			} else if known {
-				later = append(later, func() { n.endLocked(i, l, ending) })
+		case now.Sub(l.OverAt) < keptFor, now.Sub(l.OverAt) < endOwedFor && l.owesEnd():
+			if e, number := (end{l, i, ending}), n.numberOf(l.Person); n.endLocked(e) {
+				if toCall[number] == nil {
+					numbers = append(numbers, number)
+				}
+				toCall[number] = append(toCall[number], e)
 			}
 		default:
 			delete(n.ladders, l.ladderKey)
 		}
 	}
-	for _, end := range later {
-		end()
+	for _, number := range numbers {
+		n.oweClosingCallLocked(number, toCall[number])
 	}
+}
+
+func (l *ladder) owesEnd() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(l.Steps)), func(st *step) bool { return st.OwesEnd })
 }
 
 // isComing reports whether a ladder's person is on his way, or was when the alarm ended.
@@ -78,31 +88,6 @@ func (n *Notifier) isComing(l *ladder) bool {
 	return a.Coming() || a.SentHome()
 }
 
-// wentOn reports whether a person has since set off for another alarm. Recorded phrases cannot tell him which of the two is over.
-func (n *Notifier) wentOn(from *alerts.Incident, who alerts.PersonID) bool {
-	from = from.MergeTarget(n.bell.View.Shown)
-	was := from.Answers[who]
-	return slices.ContainsFunc(n.bell.View.Open(), func(to *alerts.Incident) bool {
-		now := to.Answers[who]
-		later := now.Coming() && (!was.Coming() || now.At.After(was.At))
-		calls := to.AlarmOpen() || len(to.Support) > 0 && !to.SupportOver()
-		return later && calls && to.MergeTarget(n.bell.View.Shown).ID != from.ID
-	})
-}
-
-// hasTwin reports whether a ladder's person has yet to answer another alarm of the same kind in the same village. He would take
-// the end for that one's.
-func (n *Notifier) hasTwin(l *ladder) bool {
-	for id, a := range n.alarms {
-		other := n.ladders[ladderKey{id, l.Person}]
-		stands := other != nil && other.OverAt.IsZero() && a.Answers[l.Person].Event.IsZero()
-		if stands && other.Title == l.Title {
-			return true
-		}
-	}
-	return false
-}
-
 func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *presence.Whereabouts) bell.Ending {
 	if !isPlace(l.Person) {
 		return n.bell.EndingFor(i, at.Locate(n.bell.Listener(l.Person)), l.Alarm)
@@ -113,37 +98,53 @@ func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *presence.Whereab
 	return ""
 }
 
-// endLocked hands the end to each way that owes it and has room. Ends are sent whatever the budget, the shares and the quiet hours.
-func (n *Notifier) endLocked(i *alerts.Incident, l *ladder, ending bell.Ending) {
-	for name, st := range l.Steps {
-		w, waits := n.way(name), false
-		if name == api.ByCall && st.OwesEnd && n.line != nil {
-			words := n.wordsFor(i, l, ending)
-			misleads := n.wentOn(i, l.Person) || words.Category != "" && n.hasTwin(l)
-			ready := !l.lineFailed() && !misleads && n.lineSays(words)
-			if ready || w == nil {
-				w, waits = n.line.way, !ready
-			}
+// endLocked owes the end by each way that has written, and reports whether a closing call is owed too. Ends are sent whatever the
+// budget, the shares and the quiet hours.
+func (n *Notifier) endLocked(e end) (call bool) {
+	for name, st := range e.Steps {
+		w := n.way(name)
+		if name == api.ByCall {
+			w = cmp.Or(w, n.way(byLine))
 		}
 		st.Summons, st.Inherited = "", false
-		if w == nil || ending == bell.Done || !w.group && n.addressOf(l.Person, w) == "" {
-			st.OwesEnd = false
-		}
-		if !st.OwesEnd || st.ending || waits || !n.hasRoomLocked(w, n.payerOf(l)) {
+		st.OwesEnd = st.OwesEnd && w != nil && e.ending != bell.Done && (w.group || n.addressOf(e.Person, w) != "")
+		if !st.OwesEnd || w.calls {
+			call = call || st.OwesEnd
 			continue
 		}
-		if !w.hasRoom() && !n.isComing(l) {
-			continue // it yields
+		o := n.followUpText(w, e.ladder, endKey)
+		if o.about, o.Ended = e.incident, true; !n.isComing(e.ladder) {
+			o.rank = awaited
 		}
-		text := l.Title + "：" + n.bell.EndingWords(ending, i, l.Person, n.bell.OpenAlarms())
-		if name == api.ByCall {
-			text, l.CalledAt = spoken.Replace(text), time.Now()
+		o.begin = func() { o.Text = n.endText(e) }
+		o.done = func(out outcome) {
+			st.OwesEnd = st.OwesEnd && (out.again() || out.stopped != nil)
 		}
-		if w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident), Text: text, Ended: true}) == nil {
-			st.ending = true
-			n.spendLocked(w, l)
+		n.oweLocked(w, o)
+	}
+	return call
+}
+
+// followUpText returns a text that follows a ladder's summons, without its words.
+func (n *Notifier) followUpText(w *way, l *ladder, what string) *owed {
+	o := &owed{key: owedKey{l.ladderKey, w.name, what}, rank: followUp, cost: n.followUpCost(l)}
+	o.Message = notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident)}
+	if o.cost.source.Limited() {
+		o.rank = awaited
+	}
+	return o
+}
+
+// tellOnceLocked owes a text until it has gone out, for as long as stands is true and the network would deliver it.
+func (n *Notifier) tellOnceLocked(w *way, o *owed, stands func() bool) {
+	since := time.Now()
+	o.keep = func() bool { return time.Since(since) < validFor && stands() }
+	o.done = func(out outcome) {
+		if out.again() && !slices.ContainsFunc(w.queue, func(newer *owed) bool { return newer.key == o.key }) {
+			n.oweLocked(w, o)
 		}
 	}
+	n.oweLocked(w, o)
 }
 
 // settleLocked tells somebody who was asked for support that it is not needed any more, while the incident goes on for him.
@@ -154,12 +155,9 @@ func (n *Notifier) settleLocked(i *alerts.Incident, l *ladder) {
 		if !owed || w == nil || !n.bell.SupportOver(i) {
 			continue
 		}
-		text := l.Title + "：" + string(bell.Settled) + bell.Numbered(i)
-		m := notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(i.ID), Text: text, Key: correctionKey + st.Summons}
-		if n.hasRoomLocked(w, n.payerOf(l)) && w.queue.Put(m) == nil {
-			st.Support = false
-			n.spendLocked(w, l)
-		}
+		o := n.followUpText(w, l, st.Summons+" settled")
+		o.Text, o.Key, st.Support = l.Title+"："+string(bell.Settled)+bell.Numbered(i), correctionKey+st.Summons, false
+		n.tellOnceLocked(w, o, func() bool { return l.OverAt.IsZero() })
 	}
 }
 
@@ -176,7 +174,7 @@ func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *presence.Whe
 		if w := n.way(name); w != nil && st.OwesEnd && name != api.ByCall {
 			newSummons := summoned && urgent(i) && st.Summons != bell.Key(s)
 			heldBack := st.Inherited || n.alarms[i.ID].holds(l.Person, name, s)
-			if newSummons && !heldBack || !n.hasRoomLocked(w, n.payerOf(l)) {
+			if newSummons && !heldBack {
 				return
 			}
 			ways = append(ways, w)
@@ -185,27 +183,49 @@ func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *presence.Whe
 	notice := n.bell.NoticeOf(i)
 	l.Title, l.Revision = notice.Title(), revision
 	for _, w := range ways {
-		text := notice.Correction() + "。"
-		if !isPlace(l.Person) {
-			text += n.bell.Link(who.Home, i.ID)
+		o := n.followUpText(w, l, correctionKey)
+		if o.Text, o.Key = notice.Correction()+"。", correctionKey+revision; !isPlace(l.Person) {
+			o.Text += n.bell.Link(who.Home, i.ID)
 		}
-		if w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(i.ID), Text: text, Key: correctionKey + revision}) == nil {
-			n.spendLocked(w, l)
-		}
+		n.tellOnceLocked(w, o, func() bool { return l.OverAt.IsZero() && l.Title == notice.Title() })
 	}
 }
 
+// replyLocked answers the text of a ladder's person.
 func (n *Notifier) replyLocked(l *ladder, text string) {
-	w := n.way(api.BySMS)
-	if l.Replies < maxReplies && w.queue.Put(notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(l.Incident), Text: text, Key: replyKey}) == nil {
-		l.Replies++
-		n.spendLocked(w, l)
+	if l.Replies >= maxReplies {
+		return
 	}
+	l.Replies++
+	w := n.way(api.BySMS)
+	o := n.followUpText(w, l, fmt.Sprint(replyKey, l.Replies))
+	o.Text, o.rank = text, rankOf(o.cost.source)
+	n.tellOnceLocked(w, o, func() bool { return true })
+	n.serveLocked()
 }
 
 // textLocked answers a lifeline's text.
 func (n *Notifier) textLocked(number, text string) {
-	if n.way(api.BySMS).queue.Put(notifiers.Message{To: number, Text: text}) != nil {
-		n.cfg.Monitor.Dropped(api.BySMS, "queue_full") // she is rung back all the same
+	o := &owed{key: owedKey{step: replyKey, what: number}, rank: unconfirmed, cost: cost{use: forFollowUp}}
+	o.To, o.Text = number, text
+	n.tellOnceLocked(n.way(api.BySMS), o, func() bool { return true })
+	n.serveLocked()
+}
+
+// sendCode texts an invitation or a sign-in code. It is tried once.
+// Errors: notifiers.ErrFull.
+func (n *Notifier) sendCode(number, text string) error {
+	const step = "code"
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	w, since := n.way(api.BySMS), time.Now()
+	waiting := len(slices.DeleteFunc(slices.Clone(w.queue), func(o *owed) bool { return o.key.step != step }))
+	if waiting >= min(maxCodes, n.cardLeftLocked(sparePercent, 0)) {
+		return notifiers.ErrFull
 	}
+	o := &owed{key: owedKey{step: step, what: number + text}, rank: awaited, keep: func() bool { return time.Since(since) < validFor }}
+	o.To, o.Text = number, text
+	n.oweLocked(w, o)
+	n.serveLocked()
+	return nil
 }

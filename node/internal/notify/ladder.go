@@ -1,12 +1,15 @@
 package notify
 
 import (
+	"context"
 	"errors"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/notify/bell"
+	"hivemesh/node/internal/notify/quota"
+	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/notifiers"
 )
 
@@ -33,30 +36,23 @@ type ladderKey struct {
 	Person   alerts.PersonID   `json:"person"`
 }
 
-func keyOf(m notifiers.Message) ladderKey {
-	return ladderKey{alerts.IncidentID(m.Incident), alerts.PersonID(m.Person)}
-}
-
 // step is one way of a ladder.
 type step struct {
-	Summons string    `json:"summons,omitempty"` // bell.Key of the latest one that was handed to the queue
+	Summons string    `json:"summons,omitempty"` // bell.Key of the latest one that was begun
 	Sent    bool      `json:"sent,omitempty"`    // that one has gone out, or was given up
-	At      time.Time `json:"at,omitzero"`       // when it was handed over, or went out
+	At      time.Time `json:"at,omitzero"`       // when it was begun, or went out
 	Support bool      `json:"support,omitempty"` // he was asked for support, and has not been told of its end
 	OwesEnd bool      `json:"owes_end,omitempty"`
 	// Inherited says that he was sent no summons of this alarm, but one of an alike alarm that has ended.
 	Inherited bool `json:"inherited,omitempty"`
-	ByLine    bool `json:"by_line,omitempty"` // the call was handed to the line, not to the modem
-	// Dialled has the keys of the summonses that the line has called him for. Each keeps its place among its wave's calls.
-	Dialled []string `json:"dialled,omitempty"`
+	ByLine    bool `json:"by_line,omitempty"` // the call was the line's, not the modem's
+	Further   bool `json:"further,omitempty"` // it has no place among its wave's first calls
 
-	wave   int               // of that summons
-	queued notifiers.Message // that summons
-	ending bool              // the end is in the queue
-
+	wave       int       // of that summons
 	redialAt   time.Time // see lineFailed
 	pickedUpIn int       // the latest wave in which he picked up
-	endsMissed int       // calls about the end that he has not heard out
+	endsMissed int       // closing calls that he has not heard out
+	endAgainAt time.Time
 }
 
 // ladderLocked returns a recipient's ladder, a new one if he has none.
@@ -79,7 +75,7 @@ func (l *ladder) step(way string) *step {
 	return l.Steps[way]
 }
 
-// took returns the step with which a summons was handed to a way, or nil. l may be nil.
+// took returns the step with which a summons was begun by a way, or nil. l may be nil.
 func (l *ladder) took(way string, s alerts.Summons) *step {
 	if l == nil || l.Steps[way] == nil || l.Steps[way].Summons != bell.Key(s) {
 		return nil
@@ -87,112 +83,96 @@ func (l *ladder) took(way string, s alerts.Summons) *step {
 	return l.Steps[way]
 }
 
-// summonLocked hands a summons to a way that has room.
-func (n *Notifier) summonLocked(w *way, i *alerts.Incident, l *ladder, s alerts.Summons, text string) {
-	m := notifiers.Message{To: n.addressOf(l.Person, w), Person: string(l.Person), Incident: string(i.ID), Wave: s.Wave, Text: text}
+// hasLocked reports whether a summons has gone out by a way, or is under way. One that has failed is owed again.
+func (n *Notifier) hasLocked(k ladderKey, way string, s alerts.Summons) bool {
+	st := n.ladders[k].took(way, s)
+	return st != nil && (st.Sent || n.isSendingLocked(owedKey{k, way, bell.Key(s)}))
+}
+
+// rankOf returns the rank of the first messages that a source pays for.
+func rankOf(from quota.Source) rank {
+	if from.Limited() {
+		return unconfirmed
+	}
+	return confirmed
+}
+
+// summonsLocked returns a summons as it is owed to a recipient. text is asked for when its turn has come.
+func (n *Notifier) summonsLocked(w *way, a *alarm, who alerts.PersonID, s alerts.Summons, c cost, text func(*ladder) string) *owed {
+	i, l := a.Incident, n.ladderLocked(a.Incident, who)
+	st, k, title := l.step(w.step()), l.ladderKey, ""
+	o := &owed{key: owedKey{k, w.step(), bell.Key(s)}, rank: rankOf(c.source), cost: c, about: i}
+	o.Message = notifiers.Message{To: n.addressOf(who, w), Person: string(who), Incident: string(i.ID), Wave: s.Wave}
 	if !s.Event.IsZero() {
-		m.Key = bell.Key(s)
+		o.Key = bell.Key(s)
 	}
-	if w.queue.Put(m) != nil {
-		return
-	}
-	l.ByStaff = l.ByStaff || byStaff(s)
-	n.spendLocked(w, l)
-	l.Alarm, l.Title, l.Revision, l.OverAt, l.heldFor = i.AlarmOpen(), n.bell.NoticeOf(i).Title(), bell.Revision(i), time.Time{}, ""
-	st := l.step(w.step())
-	st.Summons, st.Sent, st.At, st.queued, st.ending, st.Inherited = bell.Key(s), false, time.Now(), m, false, false
-	st.wave, st.Support, st.ByLine = s.Wave, st.Support || s.Support, w.name == byLine
-}
-
-// wanted is asked by a queue before each attempt.
-func (n *Notifier) wanted(w *way, m notifiers.Message) bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.wantedLocked(w, m)
-}
-
-func (n *Notifier) wantedLocked(w *way, m notifiers.Message) bool {
-	l := n.ladders[keyOf(m)]
-	if l == nil {
-		return false
-	}
-	st := l.step(w.step())
-	if st.queued != m { // an end, a correction, a reply, or a summons that a later one has replaced
-		return m.Ended && st.ending || !m.Ended && (m.Key == replyKey || isCorrection(m) && l.OverAt.IsZero())
-	}
-	if !n.stillSummonsLocked(w, l) {
-		st.Summons, st.queued = "", notifiers.Message{}
-		return false
-	}
-	if w.step() == api.ByCall {
-		l.CalledAt = time.Now()
-	} else if w.name != byLoudspeaker {
-		st.OwesEnd = true // it may go out even if the attempt seems to fail
-	}
-	return true
-}
-
-// stillSummonsLocked reports whether a summons that has waited in a queue is worth sending.
-func (n *Notifier) stillSummonsLocked(w *way, l *ladder) bool {
-	a := n.alarms[l.Incident]
-	i, shown := n.bell.View.Shown(l.Incident)
-	if a == nil || !shown || l.Title != n.bell.NoticeOf(i).Title() {
-		return false
-	}
-	if isPlace(l.Person) {
-		return i.AlarmOpen()
-	}
-	for _, s := range a.summoned {
-		if s.who.Person == l.Person && bell.Key(s.Summons) == l.Steps[w.step()].Summons {
-			_, open := n.bell.SummonsFor(i, s.who)
-			return open && s.wanted && a.age(s.Summons, time.Now()) < notifyWithin && !n.reachedBy(i)(s) && !n.sentElsewhere(i, s, w.step())
+	o.speech = func(ctx context.Context) sipline.Speech { return n.speechOf(ctx, k, s.Wave) }
+	o.onKey = func(going bool) { n.onKey(n.ctx, k, going) }
+	o.sounds = func() [][]byte { return n.phrases(i) }
+	o.begin = func() {
+		title, o.Text = n.bell.NoticeOf(i).Title(), text(l)
+		l.Alarm, l.Title, l.Revision, l.OverAt, l.heldFor = i.AlarmOpen(), title, bell.Revision(i), time.Time{}, ""
+		l.ByStaff = l.ByStaff || byStaff(s)
+		if st.Summons != bell.Key(s) {
+			st.At = time.Now()
+		}
+		st.Summons, st.wave, st.Sent, st.Inherited, st.endsMissed, st.endAgainAt = bell.Key(s), s.Wave, false, false, 0, time.Time{}
+		st.Support, st.ByLine, st.Further = st.Support || s.Support, w.name == byLine, o.cost.further
+		if w.calls {
+			l.CalledAt = time.Now()
+		} else if w.name != byLoudspeaker {
+			st.OwesEnd = true // it may go out even if the attempt seems to fail
 		}
 	}
-	return false
+	o.review = func() error {
+		if o.rank == unconfirmed {
+			o.rank = rankOf(n.payerOf(l))
+		}
+		if isPlace(who) {
+			return nil
+		}
+		return n.whyStopLocked(l, o.To, title)
+	}
+	o.done = func(out outcome) { n.summonedLocked(w, l, s, out) }
+	return o
 }
 
-// done takes the outcome of an attempt.
-func (n *Notifier) done(w *way, o notifiers.Outcome) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	final := o.Err == nil || errors.Is(o.Err, notifiers.ErrPermanent)
-	if w.failedAt = (time.Time{}); !final {
-		w.failedAt = time.Now()
+func (n *Notifier) phrases(i *alerts.Incident) [][]byte {
+	if n.cfg.Phrases == nil {
+		return nil
 	}
-	l := n.ladders[keyOf(o.Message)]
-	if l == nil {
-		return
+	return n.cfg.Phrases(i.Raised.Category, i.Raised.Place)
+}
+
+// summonedLocked takes the outcome of a summons. One that was put off, or that the line did not carry, is as if never begun.
+func (n *Notifier) summonedLocked(w *way, l *ladder, s alerts.Summons, out outcome) {
+	st, putOff := l.took(w.step(), s), errors.Is(out.stopped, errGaveWay) || errors.Is(out.stopped, errEnough)
+	if w.name == byLine && n.ctx.Err() == nil {
+		n.reportCallLocked(l.ladderKey, s.Wave, lastStep(out))
+	} else if !putOff && st != nil {
+		n.reportOutcome(w, l, s.Wave, out)
 	}
-	st := l.step(w.step())
 	switch {
-	case errors.Is(o.Err, errGaveWay), errors.Is(o.Err, errEnough), errors.Is(o.Err, errEndMissed):
-		if errors.Is(o.Err, errGaveWay) {
-			n.budget.Refund(w.name, l.Incident, n.payerOf(l))
-		}
-		if o.Ended {
-			st.ending = false
-		} else if st.queued == o.Message {
-			st.Summons, st.queued = "", notifiers.Message{}
-		}
-	case o.Ended && final && st.ending:
-		st.OwesEnd, st.ending = false, false
-	case st.queued == o.Message:
-		st.Sent, st.At = final, time.Now()
-		n.reportOutcome(w, l, o)
+	case st == nil:
+	case putOff:
+		st.Summons = ""
+	case w.name == byLine && out.failed != nil:
+		st.Summons, st.redialAt = "", time.Now().Add(redialAfter)
+	case !out.again():
+		st.Sent, st.At = true, time.Now()
 	}
 }
 
-// reportOutcome tells the desk. A message that was sent proves nothing: nobody counts as reached by it. The line
-// reports its calls as they go.
-func (n *Notifier) reportOutcome(w *way, l *ladder, o notifiers.Outcome) {
-	if o.Wave == 0 || w.name == byLine || isPlace(l.Person) && w.name != byLoudspeaker {
+// reportOutcome tells the desk. A message that was sent proves nothing: nobody counts as reached by it.
+func (n *Notifier) reportOutcome(w *way, l *ladder, wave int, out outcome) {
+	if wave == 0 || isPlace(l.Person) && w.name != byLoudspeaker {
 		return
 	}
-	row := api.DeliveryUpdate{Person: l.Person, Wave: o.Wave, Rung: alerts.DeliverySent, At: time.Now(), Notifier: w.name}
-	if errors.Is(o.Err, errNoAnswer) {
-		row.Rung, row.Reason = alerts.DeliveryUnreachable, api.BellNoAnswer
-	} else if o.Err != nil {
+	row := api.DeliveryUpdate{Person: l.Person, Wave: wave, Rung: alerts.DeliverySent, At: time.Now(), Notifier: w.name}
+	if out.failed != nil {
 		row.Rung, row.Reason = alerts.DeliveryUnreachable, api.BellFailed
+	} else if w.calls && out.state == sipline.NoAnswer {
+		row.Rung, row.Reason = alerts.DeliveryUnreachable, api.BellNoAnswer
 	}
 	n.cfg.Presence.ReportDelivery(l.Incident, []api.DeliveryUpdate{row})
 }

@@ -1,6 +1,7 @@
 package notify
 
 import (
+	"context"
 	"errors"
 
 	"hivemesh/alerts"
@@ -59,16 +60,15 @@ func (n *Notifier) endingNow(k ladderKey) []int16 {
 }
 
 // speechFor returns the message of a ladder, which takes a key unless it is over.
-func (n *Notifier) speechFor(k ladderKey, wave int, beforeAnswer func()) sipline.Speech {
+func (n *Notifier) speechFor(k ladderKey, wave int) sipline.Speech {
 	words := n.wordsNow(k)
 	s := sipline.Speech{Say: n.cfg.Voice.Say(words)}
 	if words.Then != phrases.Keys {
 		return s
 	}
 	s.OnKey = func(going bool) []int16 {
-		beforeAnswer()
 		n.reportCall(k, wave, api.BellKeyPressed)
-		if n.onKey(n.line.ctx, k, going) == bell.Going {
+		if n.onKey(n.ctx, k, going) == bell.Going {
 			return n.cfg.Voice.SayWord(phrases.Noted)
 		}
 		return n.endingNow(k)
@@ -77,19 +77,11 @@ func (n *Notifier) speechFor(k ladderKey, wave int, beforeAnswer func()) sipline
 }
 
 // speechOf returns what a call says. Somebody who is listening when he is no longer needed is told so: he may be about to set off.
-func (n *Notifier) speechOf(r *ringing) sipline.Speech {
-	k := keyOf(r.Message)
-	s := n.speechFor(k, r.Wave, func() {
-		n.mu.Lock()
-		defer n.mu.Unlock()
-		r.answered = true
-	})
-	s.OnState = func(state sipline.State) { n.reportCall(k, r.Wave, callSteps[state]) }
+func (n *Notifier) speechOf(ctx context.Context, k ladderKey, wave int) sipline.Speech {
+	s := n.speechFor(k, wave)
+	s.OnState = func(state sipline.State) { n.reportCall(k, wave, callSteps[state]) }
 	s.OnStop = func() []int16 {
-		n.mu.Lock()
-		enough := errors.Is(r.stopped, errEnough)
-		n.mu.Unlock()
-		if enough {
+		if errors.Is(context.Cause(ctx), errEnough) {
 			return n.cfg.Voice.SayWord(phrases.End)
 		}
 		return n.endingNow(k)

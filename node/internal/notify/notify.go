@@ -1,6 +1,7 @@
 // Package notify climbs the ladder for each person whom an incident summons and no open page has reached: a text after ten
 // seconds, then a call. It takes their answers, tells them of the end, and also informs groups, the loudspeaker and, from a box
-// that is cut off, the post's duty number. Package sipline and those under notifiers send; package push has the ladder's first step.
+// that is cut off, the post's duty number. All of that, and every try of a warning, goes through one exchange.
+// Package sipline and those under notifiers send; package push has the ladder's first step.
 //
 // The rule not to break: numbers get into no record, no log, no message to another station, and no bundle. Stations agree on who
 // sends only as well as the network allows: twice is better than never.
@@ -11,7 +12,6 @@ import (
 	"errors"
 	"io"
 	"net/url"
-	"slices"
 	"sync"
 	"time"
 
@@ -30,9 +30,7 @@ import (
 	"hivemesh/node/internal/notify/quota"
 	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/internal/notify/warning"
-	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
-	"hivemesh/node/notifiers/speaker"
 )
 
 // Peer is what this package needs of the cluster. Its time is the county's: a box without a clock battery starts in 1970.
@@ -73,22 +71,25 @@ type Notifier struct {
 	bell *bell.Bell
 	log  *zap.Logger // its lines may name people, and a webhook's password
 
+	ctx     context.Context // ends at Close
+	stop    context.CancelFunc
+	running sync.WaitGroup // what is being sent
+
 	// Set by Start.
 	seenSince func(at, now time.Time) time.Time
 	contacts  map[alerts.PersonID]map[string]string
 	problems  []alerts.Text // in the files that the settings name
 	modem     *modem.Modem
-	line      *line
-	speaker   *speaker.Speaker
+	line      Dialler
 	ways      []*way
 	saver     *saver
 
-	mu              sync.Mutex // the tick, the queues and the modem's callbacks take it
+	mu              sync.Mutex // the tick, what is being sent and the modem's callbacks take it
 	ladders         map[ladderKey]*ladder
 	budget          quota.Budget
 	alarms          map[alerts.IncidentID]*alarm
-	ringing         []*ringing
-	tries           []*warningTry
+	card            card
+	sending         []*sending // the oldest first
 	firstTick       time.Time
 	strangersLogged bool
 
@@ -105,6 +106,7 @@ func New(cfg Config) *Notifier {
 		cfg: cfg, bell: cfg.Bell, log: cfg.Monitor.PrivateLog().Named("carriers"),
 		ladders: map[ladderKey]*ladder{}, alarms: map[alerts.IncidentID]*alarm{},
 	}
+	n.ctx, n.stop = context.WithCancel(context.Background())
 	cfg.Peer.HandleTopic(claimTopic, n.receiveClaim)
 	n.newModemRooms()
 	return n
@@ -118,8 +120,10 @@ func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 	n.cfg.Monitor.Trouble(n.troubles)
 	n.cfg.Monitor.Hide(hideSecrets)
 	n.cfg.Monitor.Gauges("hive_messages_waiting", "Messages to people without a live link that wait to be sent or sent again, by way.", []string{"way"}, func(sample monitor.Sample) {
+		n.mu.Lock()
+		defer n.mu.Unlock()
 		for _, w := range n.ways {
-			sample(float64(w.queue.Waiting()), w.name)
+			sample(float64(len(w.queue)), w.name)
 		}
 	})
 	if n.cfg.Settings.Contacts != "" && !n.bell.Self.Kind.Trusted() {
@@ -173,14 +177,17 @@ func hideSecrets(cfg *config.Station) {
 func (n *Notifier) Close() (err error) {
 	n.tester.Close()
 	n.lineTester.Close()
-	for _, w := range slices.Backward(n.ways) {
-		err = errors.Join(err, w.queue.Close())
-	}
+	n.mu.Lock()
+	n.stop() // with the lock, so that nothing begins during the wait
+	n.mu.Unlock()
 	if n.line != nil {
-		err = errors.Join(err, n.line.close())
+		err = n.line.Close() // which ends its calls
 	}
-	if n.modem != nil {
-		err = errors.Join(err, n.modem.Close())
+	n.running.Wait()
+	for _, w := range n.ways {
+		if w.close != nil {
+			err = errors.Join(err, w.close())
+		}
 	}
 	if n.saver != nil {
 		n.mu.Lock()
@@ -205,17 +212,17 @@ func (n *Notifier) Tick() {
 	n.cfg.Presence.SetCalling(n.worksLocked(byLine))
 	n.cfg.Presence.SetShortages(n.shortagesLocked())
 	n.cfg.Presence.SetWarningWays(n.warningWaysLocked())
+	n.clearQueuesLocked()
 	open := n.alarmsLocked(now)
 	for _, a := range open {
 		a.told = n.toldOfAlikeLocked(a)
-		n.climbLocked(a, now)
 		n.tellPlacesLocked(a, now)
+		n.climbLocked(a, now)
 	}
 	n.standInLocked(now)
 	n.followUpLocked(open, now)
-	n.handTriesLocked()
-	n.hangUpLocked()
-	n.clearLinesLocked()
+	n.reviewCallsLocked()
+	n.serveLocked()
 	n.claimLocked(now)
 	n.saveLocked()
 }
@@ -230,9 +237,8 @@ func (n *Notifier) Lists(who alerts.PersonID) bool { return n.contacts[who][api.
 
 // Modem returns the function that queues an SMS to any number, or nil if this is no post or centre with a modem.
 func (n *Notifier) Modem() func(phone, text string) error {
-	w := n.way(api.BySMS)
-	if w == nil || !n.bell.Self.Kind.Trusted() {
+	if n.way(api.BySMS) == nil || !n.bell.Self.Kind.Trusted() {
 		return nil
 	}
-	return func(phone, text string) error { return w.queue.Put(notifiers.Message{To: phone, Text: text}) }
+	return n.sendCode
 }

@@ -41,21 +41,25 @@ func (n *Notifier) tellPlacesLocked(a *alarm, now time.Time) {
 	}
 }
 
-// tellLocked hands a wave to a way once, after a delay. Wave 0 is none.
+// tellLocked owes a place a wave once, after a delay. Wave 0 is none.
 func (n *Notifier) tellLocked(w *way, a *alarm, to alerts.PersonID, wave int, after time.Duration, now time.Time, text string) {
 	s := alerts.Summons{Wave: wave}
-	if age := a.age(s, now); wave == 0 || age < after || age >= notifyWithin || n.ladders[ladderKey{a.ID, to}].took(w.name, s) != nil {
+	if age := a.age(s, now); wave == 0 || age < after || age >= notifyWithin || n.hasLocked(ladderKey{a.ID, to}, w.name, s) {
 		return
 	}
-	switch {
-	case a.isAlike(to, w.name, s):
-		n.noteHeld(a, w, to, s, api.BellAlike)
-	case !n.hasShareLocked(w.name, a.source):
-		n.noteHeld(a, w, to, s, api.BellShare)
-	case n.hasRoomLocked(w, a.source):
-		n.noteHeld(a, w, to, s, "")
-		n.summonLocked(w, a.Incident, n.ladderLocked(a.Incident, to), s, text)
+	c := cost{use: forPlace, incident: a.ID, source: a.source}
+	held := n.heldLocked(w, c)
+	if a.isAlike(to, w.name, s) {
+		held = api.BellAlike
 	}
+	if n.noteHeld(a, w, to, s, held); held != "" {
+		return
+	}
+	o := n.summonsLocked(w, a, to, s, c, func(*ladder) string { return text })
+	if w.name == api.BySMS { // to the duty telephone
+		o.rank = confirmed
+	}
+	n.oweLocked(w, o)
 }
 
 // waveHere returns the wave that calls this station's kiosk, or 0. With township, a post or centre stands wherever in its township

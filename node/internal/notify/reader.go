@@ -55,10 +55,10 @@ func (n *Notifier) onWarningText(ctx context.Context, from, body string) (taken 
 func (n *Notifier) onLineCall(ctx context.Context, from string) (s sipline.Speech) {
 	forHelp := n.cfg.OnCall(ctx, from, n.returnsCall(from) || n.lineTester.JustCalled(from)) != ""
 	if k, wave := n.calledAbout(from); k != (ladderKey{}) {
-		s = n.speechFor(k, wave, func() {})
+		s = n.speechFor(k, wave)
 	}
 	if tried := n.warnedAt(from); len(tried) > 0 && s.OnKey == nil { // an open alarm goes first
-		s = n.warningSpeech(tried[0], func() {})
+		s = n.warningSpeech(tried[0])
 	}
 	if forHelp {
 		s.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), s.Say)

@@ -10,7 +10,6 @@ import (
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/notify/bell"
 	"hivemesh/node/internal/notify/quota"
-	"hivemesh/node/notifiers"
 )
 
 const (
@@ -58,6 +57,7 @@ func (n *Notifier) hasShareLocked(way string, from quota.Source) bool {
 // renewBudgetLocked begins a new day, and takes incidents that were confirmed out of their sources' shares.
 func (n *Notifier) renewBudgetLocked() {
 	n.budget.Renew(n.bell.Now())
+	n.card.renew(n.bell.Now())
 	n.budget.Release(func(in alerts.IncidentID) bool {
 		i, known := n.bell.View.Shown(in)
 		return known && !quota.Of(i.MergeTarget(n.bell.View.Shown)).Limited()
@@ -90,36 +90,78 @@ func (n *Notifier) payerOf(l *ladder) quota.Source {
 	return quota.Of(i.MergeTarget(n.bell.View.Shown))
 }
 
-// spendLocked counts a message of a ladder that a way has taken.
-func (n *Notifier) spendLocked(w *way, l *ladder) {
-	from := n.payerOf(l)
-	n.budget.Spend(w.name, l.Incident, from)
-	if from.Limited() {
-		w.limitedAt = time.Now()
+// use says which allowances hold a message.
+type use int
+
+const (
+	forSpare    use = iota // a warning, which has its own budget, or a code: only what the card can spare
+	forTask                // half of the day's budget, its source's share, and what the card can spare
+	forAlarm               // the day's budget, its source's share, and the card
+	forFollowUp            // the card
+	forPlace               // its source's share
+)
+
+// cost is what a message counts against.
+type cost struct {
+	use      use
+	incident alerts.IncidentID // empty: it is outside the day's budget
+	source   quota.Source
+	further  bool // it is beyond its wave's first calls
+	extra    bool // see mayExtraLocked
+}
+
+func (n *Notifier) followUpCost(l *ladder) cost {
+	return cost{use: forFollowUp, incident: l.Incident, source: n.payerOf(l)}
+}
+
+// heldLocked returns which allowance holds a message back now, as the desk reads it, or "".
+func (n *Notifier) heldLocked(w *way, c cost) string {
+	summons, percent := c.use == forTask || c.use == forAlarm, 100
+	if c.use == forSpare || c.use == forTask {
+		percent = sparePercent
+	}
+	switch {
+	case summons && !n.withinBudgetLocked(w.name, c.use == forAlarm):
+		return api.BellBudget
+	case (summons || c.use == forPlace) && !n.hasShareLocked(w.name, c.source):
+		return api.BellShare
+	case c.extra && !n.mayExtraLocked(c.incident, w.name):
+		return api.BellCostly
+	case w.name == api.BySMS && c.use != forPlace && n.cardLeftLocked(percent, 0) == 0:
+		return api.BellCardLimit
+	}
+	return ""
+}
+
+// pausesFor reports whether a robot lets a limited source's message wait.
+func (w *way) pausesFor(c cost) bool {
+	return w.group && c.source.Limited() && time.Since(w.limitedAt) < robotPause
+}
+
+func (n *Notifier) spendLocked(w *way, c cost) {
+	if c.incident != "" {
+		n.budget.Spend(w.name, c.incident, c.source)
+	}
+	if c.extra {
+		n.spendExtraLocked(c.incident, w.name, 1)
+	}
+	if w.name == api.BySMS {
+		n.card.renew(n.bell.Now())
+		n.card = append(n.card, n.bell.Now().Unix())
 	}
 }
 
-// yieldsLocked reports whether a message lets confirmed alarms go first. An end does unless somebody is on his way.
-func (n *Notifier) yieldsLocked(m notifiers.Message) bool {
-	l := n.ladders[keyOf(m)]
-	return l != nil && (n.payerOf(l).Limited() || m.Ended && !n.isComing(l))
-}
-
-func (n *Notifier) goesFirstLocked(m notifiers.Message) bool { return !n.yieldsLocked(m) }
-
-// yields is asked by a queue when it chooses its next message: an alarm may have been confirmed while it waited.
-func (n *Notifier) yields(m notifiers.Message) bool {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.yieldsLocked(m)
-}
-
-// hasRoomLocked reports whether a way takes a source's message now. What yields takes no room from a confirmed alarm.
-func (n *Notifier) hasRoomLocked(w *way, from quota.Source) bool {
-	if from.Limited() {
-		return w.hasRoom() && (!w.group || time.Since(w.limitedAt) >= robotPause)
+// refundLocked takes back the latest spendLocked for a message that was broken off or never sent.
+func (n *Notifier) refundLocked(w *way, c cost) {
+	if c.incident != "" {
+		n.budget.Refund(w.name, c.incident, c.source)
 	}
-	return w.hasRoom() || w.queue.UntriedWhere(n.goesFirstLocked) < w.ahead
+	if c.extra {
+		n.spendExtraLocked(c.incident, w.name, -1)
+	}
+	if w.name == api.BySMS && len(n.card) > 0 {
+		n.card = n.card[:len(n.card)-1]
+	}
 }
 
 // heldKey names one summons of one recipient by one way.
@@ -156,6 +198,9 @@ func (a *alarm) withholds(s summoned) bool {
 func (n *Notifier) shortagesLocked() (out []api.Shortage) {
 	if n.line != nil && len(n.lineTroubles()) > 0 {
 		out = append(out, api.Shortage{Way: byLine, What: lineDown})
+	}
+	if n.modem != nil && n.cardLeftLocked(sparePercent, 0) == 0 {
+		out = append(out, api.Shortage{Way: api.BySMS, What: api.ShortageCardLimit})
 	}
 	for _, w := range n.ways {
 		add := func(what string) {

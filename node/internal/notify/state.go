@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"go.uber.org/zap"
 
@@ -14,11 +15,12 @@ import (
 	"hivemesh/node/internal/notify/quota"
 )
 
-// stateFile has the day's budget and the ladders. Without it, some people are rung twice and some are not told of the end.
+// stateFile has the allowances and the ladders. Without it, some people are rung twice and some are not told of the end.
 const stateFile = "bell.json"
 
 type stateForm struct {
 	Budget  quota.Budget `json:"budget"`
+	Card    card         `json:"card,omitempty"`
 	Ladders []*ladder    `json:"ladders"`
 }
 
@@ -34,7 +36,8 @@ func (n *Notifier) loadLocked() {
 		n.log.Warn("list of who was rung is unreadable; starting with an empty one", zap.Error(err))
 		f = stateForm{}
 	}
-	n.budget = f.Budget
+	slices.Sort(f.Card)
+	n.budget, n.card = f.Budget, f.Card
 	for _, l := range f.Ladders {
 		if l == nil {
 			continue
@@ -43,7 +46,7 @@ func (n *Notifier) loadLocked() {
 			if st == nil {
 				delete(l.Steps, way)
 			} else if !st.Sent {
-				st.Summons = "" // it was in the queue
+				st.Summons = "" // it was being sent
 			}
 		}
 		n.ladders[l.ladderKey] = l
@@ -54,7 +57,7 @@ func (n *Notifier) loadLocked() {
 
 // saveLocked has the state written if it has changed. It does not wait for the disk, which may hang.
 func (n *Notifier) saveLocked() {
-	f := stateForm{Budget: n.budget}
+	f := stateForm{Budget: n.budget, Card: n.card}
 	for _, l := range n.sortedLaddersLocked() {
 		if l.heldFor == "" {
 			f.Ladders = append(f.Ladders, l)

@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"sync/atomic"
 	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/devices"
 	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
@@ -29,17 +31,22 @@ const (
 // way is one channel with its queue.
 type way struct {
 	name  string
-	queue *notifiers.Queue
-	// ahead is how many messages are handed to the queue before it has tried them. The rest is chosen anew at each tick, so that
-	// a red alarm or a reply does not wait behind twenty texts.
-	ahead     int
-	lines     int  // calls at once; 0: it makes none
-	group     bool // a robot
-	failedAt  time.Time
-	limitedAt time.Time // when it last took a message of a limited source
+	send  func(context.Context, *sending) (sipline.State, error)
+	close func() error // may be nil
+	lines int          // messages at once
+	calls bool
+	group bool // a robot
+
+	queue       []*owed
+	retries     map[owedKey]retry
+	repeatsTurn bool // an alarm's further people have had theirs
+	fault       atomic.Pointer[error]
+	failedAt    time.Time
+	limitedAt   time.Time // when it last took a message of a limited source
 }
 
-func (w *way) hasRoom() bool { return w.queue.Untried() < w.ahead }
+// trouble returns why the way's latest message failed, or nil. It needs no lock.
+func (w *way) trouble() error { return *cmp.Or(w.fault.Load(), new(error)) }
 
 // step names the way's step in a ladder. The line and the modem share one, so that only one of them calls for a summons.
 func (w *way) step() string {
@@ -73,21 +80,16 @@ func (n *Notifier) way(name string) *way {
 	return nil
 }
 
-// sender makes a function a notifiers.Notifier.
-type sender struct {
-	name string
-	send func(context.Context, notifiers.Message) error
+func (n *Notifier) addWay(w *way) {
+	w.lines, w.retries = max(w.lines, 1), map[owedKey]retry{}
+	n.ways = append(n.ways, w)
 }
 
-func (s sender) Name() string                                          { return s.name }
-func (s sender) Close() error                                          { return nil }
-func (s sender) Notify(ctx context.Context, m notifiers.Message) error { return s.send(ctx, m) }
-
-func (n *Notifier) addWay(name string, ahead int, c notifiers.Notifier) *way {
-	w := &way{name: name, ahead: ahead}
-	w.queue = notifiers.RunYielding(warningsThrough{c, n, w}, n.log, func(m notifiers.Message) bool { return n.wanted(w, m) }, n.yields, func(_ string, o notifiers.Outcome) { n.done(w, o) })
-	n.ways = append(n.ways, w)
-	return w
+// written makes a way of what sends texts.
+func written(name string, c notifiers.Notifier) *way {
+	return &way{name: name, close: c.Close, send: func(ctx context.Context, s *sending) (sipline.State, error) {
+		return sipline.NoAnswer, c.Notify(ctx, s.Message)
+	}}
 }
 
 // openWays is the one list of the ways to notify.
@@ -96,7 +98,7 @@ func (n *Notifier) openWays(c channels) {
 		if warning := c.webhook.Warning(); warning != "" {
 			n.log.Warn(warning)
 		}
-		n.addWay(api.ByWebhook, 50, c.webhook)
+		n.addWay(written(api.ByWebhook, c.webhook))
 	}
 	if device := n.cfg.Settings.SMS; device != "" {
 		open := serialLine(devices.ThisMachine, device)
@@ -107,20 +109,23 @@ func (n *Notifier) openWays(c channels) {
 			Open: open, OnText: n.onText, OnCall: n.tester.Before(n.onCall), OnDrop: func() { n.cfg.Monitor.Dropped(api.BySMS, "unread") },
 		})
 		n.tester.Attach(n.modem)
-		n.addWay(api.BySMS, 2, sender{api.BySMS, n.sendText})
-		n.addWay(api.ByCall, 1, sender{api.ByCall, n.call}).lines = 1
+		n.addWay(&way{name: api.BySMS, send: n.sendText, close: n.modem.Close})
+		n.addWay(&way{name: api.ByCall, send: n.callByModem, calls: true})
 	}
 	if c.line != nil {
 		n.openLine(*c.line)
 	}
 	for k, r := range c.robots {
 		if r != nil {
-			n.addWay(fmt.Sprint("robot-", k+1), 20, r).group = true
+			w := written(fmt.Sprint("robot-", k+1), r)
+			w.group = true
+			n.addWay(w)
 		}
 	}
 	if c.speaker != nil {
-		n.speaker = c.speaker
-		n.addWay(byLoudspeaker, 1, sender{byLoudspeaker, func(ctx context.Context, m notifiers.Message) error { return c.speaker.Play(ctx, n.phrases(m)...) }})
+		n.addWay(&way{name: byLoudspeaker, send: func(ctx context.Context, s *sending) (sipline.State, error) {
+			return sipline.NoAnswer, c.speaker.Play(ctx, s.sounds()...)
+		}})
 	}
 }
 
@@ -132,21 +137,13 @@ func (n *Notifier) signedTime() time.Time {
 	return n.cfg.Peer.Now()
 }
 
-func (n *Notifier) phrases(m notifiers.Message) [][]byte {
-	i, ok := n.bell.View.Shown(alerts.IncidentID(m.Incident))
-	if !ok || n.cfg.Phrases == nil {
-		return nil
-	}
-	return n.cfg.Phrases(i.Raised.Category, i.Raised.Place)
-}
-
-func (n *Notifier) sendText(ctx context.Context, m notifiers.Message) error {
+func (n *Notifier) sendText(ctx context.Context, s *sending) (sipline.State, error) {
 	defer n.tester.GiveWay()()
 	valid := validFor
-	if m.Incident == "" {
-		valid = 0 // an invitation may arrive later
+	if s.Incident == "" {
+		valid = 0 // an invitation or a warning may arrive later
 	}
-	return fromModem(n.modem.Send(ctx, m.To, m.Text, valid))
+	return sipline.NoAnswer, fromModem(n.modem.Send(ctx, s.To, s.Text, valid))
 }
 
 func fromModem(err error) error {
@@ -165,7 +162,7 @@ func (n *Notifier) worksLocked(name string) bool {
 	if name == byLine {
 		return n.lineSays(phrases.Call{Then: phrases.Keys}) && n.withinBudgetLocked(name, true)
 	}
-	return name != api.BySMS || n.modem.Fault() == nil && n.withinBudgetLocked(name, true)
+	return name != api.BySMS || n.modem.Fault() == nil && n.heldLocked(w, cost{use: forAlarm}) == ""
 }
 
 // warnings reports contacts and ways that do not work.
@@ -181,7 +178,7 @@ func (n *Notifier) warnings() []alerts.Text {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for _, w := range n.ways {
-		err := w.queue.Fault()
+		err := w.trouble()
 		if w.name == api.BySMS || w.name == api.ByCall {
 			if fault := n.modem.Fault(); w.name == api.BySMS && fault != nil && !errors.Is(fault, modem.ErrStarting) {
 				err = fault

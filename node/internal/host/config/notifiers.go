@@ -14,6 +14,8 @@ type Notifiers struct {
 	SMSPerDay   *int   `yaml:"sms_per_day,omitempty"`   // nil: DefaultSMSPerDay
 	CallsPerDay *int   `yaml:"calls_per_day,omitempty"` // nil: DefaultCallsPerDay
 	PerWarning  *int   `yaml:"per_warning,omitempty"`   // texts, and as many calls by the modem; nil: DefaultPerWarning
+	CardPerHour *int   `yaml:"card_per_hour,omitempty"` // the operator's limit of texts; nil: DefaultCardPerHour
+	CardPerDay  *int   `yaml:"card_per_day,omitempty"`  // nil: DefaultCardPerDay, or SMSPerDay if that is more
 	DutyNumber  string `yaml:"duty_number,omitempty"`   // of the police post, for when this station cannot reach it
 	Contacts    string `yaml:"contacts,omitempty"`      // path of numbers that replace the register's
 	SIP         *SIP   `yaml:"sip,omitempty"`           // nil: there is no line
@@ -24,10 +26,16 @@ type Notifiers struct {
 	Loudspeaker []string `yaml:"loudspeaker,omitempty"`    // a command that plays a WAV file
 }
 
-// The daily budget of a SIM card, enough for ten red alarms. Operators suspend a card that sends like an advertiser.
+// The daily budget of a SIM card, enough for ten red alarms.
 const (
 	DefaultSMSPerDay   = 200
 	DefaultCallsPerDay = 30
+)
+
+// The texts above which operators suspend a card, by their agreement against spam of 2009.
+const (
+	DefaultCardPerHour = 200
+	DefaultCardPerDay  = 1000
 )
 
 // DefaultPerWarning is a warning's own budget at one station: a text to each responsible person of a county.
@@ -47,6 +55,9 @@ func (c Notifiers) Check() error {
 	bad(c.DutyNumber != "" && c.SMS == "", "carriers：duty_number 要靠短信模块拨打，请同时设置 sms", "carriers: duty_number needs sms, the modem that rings it")
 	bad(c.SMSPerDay != nil && *c.SMSPerDay < 0 || c.CallsPerDay != nil && *c.CallsPerDay < 0, "carriers：sms_per_day 和 calls_per_day 不能小于 0", "carriers: sms_per_day and calls_per_day must be 0 or more")
 	bad(c.PerWarning != nil && *c.PerWarning < 0, "carriers：per_warning 不能小于 0", "carriers: per_warning must be 0 or more")
+	bad(c.CardPerHour != nil && *c.CardPerHour < 5 || c.CardPerDay != nil && *c.CardPerDay < 5,
+		"carriers：card_per_hour 和 card_per_day 是运营商允许一张卡发的短信条数，不能小于 5",
+		"carriers: card_per_hour and card_per_day are the texts that the operator allows one card, and must be 5 or more")
 	if _, err := sheet.Digits(c.DutyNumber); err != nil {
 		errs = append(errs, fmt.Errorf("carriers: duty_number: %w", err))
 	}

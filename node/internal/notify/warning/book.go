@@ -296,6 +296,14 @@ func rankOf(level string) int {
 	return slices.Index([]string{"blue", "yellow", "orange", "red"}, level)
 }
 
+// wayFor is wayOf for one person: once a line has called him in place of a text, it goes on.
+func (b *book) wayFor(who alerts.PersonID) string {
+	if way := wayOf(b.Terms); way != api.BySMS || len(b.tries[tryKey{who, api.ByCall}]) == 0 {
+		return way
+	}
+	return api.ByCall
+}
+
 // wayOf returns the strongest way of a warning: that of its tries. Calls ignore quiet hours.
 func wayOf(t alerts.WarningTerms) string {
 	switch {

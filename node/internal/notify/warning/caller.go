@@ -1,6 +1,7 @@
 package warning
 
 import (
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -18,8 +19,8 @@ const eventEvery = 2 * time.Second
 
 // Ways are a station's lines, modem, text platform and loudspeaker.
 type Ways interface {
-	// RoomFor returns how many more tries of a warning a way takes now.
-	RoomFor(way string, t alerts.WarningTerms) int
+	// RoomFor returns how many more tries of a warning a way takes now. A village's first goes before the others that wait.
+	RoomFor(way string, t alerts.WarningTerms, first bool) int
 	// Warn makes tries, and calls Done for each.
 	Warn([]Try)
 }
@@ -32,6 +33,7 @@ type Try struct {
 	Person      alerts.PersonID
 	Way         string // api.BySMS also for the end
 	Number      int
+	First       bool // of its village
 	ForTownship bool
 	Text        string // for a text or a modem's call, without how to answer
 	Link        string // of his page; may be empty
@@ -52,6 +54,9 @@ type tryID struct {
 }
 
 func (t Try) id() tryID { return tryID{t.Warning, t.round, keyOf(t.Person, t.way), t.Number} }
+
+// Name tells a try from all others.
+func (t Try) Name() string { return fmt.Sprint(t.id()) }
 
 func (t Try) note(result Result) alerts.WarningTry {
 	return alerts.WarningTry{Person: t.Person, Way: t.way, Number: t.Number, Result: string(result), Answers: t.answers}
@@ -100,7 +105,7 @@ func (r *Room) Wanted(t Try, started bool) bool {
 		return false
 	}
 	key := keyOf(t.Person, t.way)
-	if overtaken := t.round != b.Round || b.history(key.person, key.way).last.number > t.Number; overtaken && !started {
+	if overtaken := t.Version != b.Version || t.round != b.Round || b.history(key.person, key.way).last.number > t.Number; overtaken && !started {
 		return false
 	}
 	switch open := b.open(r.bell.Now()); {

@@ -11,15 +11,6 @@ import (
 	"hivemesh/node/api"
 )
 
-// How long a try takes its line or modem, on average.
-const (
-	lineCall  = 28 * time.Second
-	modemCall = 40 * time.Second
-	modemText = 12 * time.Second // of two parts
-	// platformSpeed is how many texts a text platform takes while a modem sends one.
-	platformSpeed = 50
-)
-
 // Forecast says what a draft would do. id is empty for a new warning.
 func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.WarningForecast, error) {
 	var old *book
@@ -33,10 +24,7 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	if err != nil {
 		return api.WarningForecast{}, err
 	}
-	f := forecast{
-		senders: r.senders(), resting: r.bell.People.Resting(r.bell.Now()),
-		tries: map[sender]int{}, busy: map[sender]time.Duration{}, seen: map[alerts.PersonID]bool{},
-	}
+	f := forecast{load: newLoad(r.senders(), nil), resting: r.bell.People.Resting(r.bell.Now()), seen: map[alerts.PersonID]bool{}}
 	f.Way, f.AsksAgain = wayOf(set.Terms), old != nil && set.Asked > old.Asked
 	next := book{}
 	if old != nil && !f.AsksAgain {
@@ -55,10 +43,8 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 
 type forecast struct {
 	api.WarningForecast
-	senders senders
+	load
 	resting func(alerts.PersonID) string
-	tries   map[sender]int
-	busy    map[sender]time.Duration
 	seen    map[alerts.PersonID]bool
 }
 
@@ -68,11 +54,14 @@ func (f *forecast) checkLines(lacks error) {
 	for _, post := range f.senders.posts {
 		w := f.senders.ways[post]
 		switch {
-		case f.Way != api.ByCall || w.LineCalls == 0:
+		case w.LineCalls == 0:
 		case errors.As(lacks, &mistake):
-			f.Lacks, w.LineCalls = &mistake.Text, 0
+			if f.Way == api.ByCall {
+				f.Lacks = &mistake.Text
+			}
+			w.LineCalls = 0
 			f.senders.ways[post] = w
-		default:
+		case f.Way == api.ByCall:
 			f.Lines += int(w.Lines)
 		}
 	}
@@ -110,6 +99,9 @@ func (f *forecast) play(r roll) {
 			modems[by.station] = true
 		}
 	}
+	if f.Way == api.BySMS {
+		longest[api.ByCall] = max(longest[api.ByCall], longest[api.BySMS])
+	}
 	f.Modems, f.Seconds = len(modems), int(math.Ceil(cmp.Or(longest[api.ByCall], longest[api.BySMS]).Seconds()))
 }
 
@@ -136,30 +128,22 @@ func (f *forecast) try(k int, e entry, p *person) {
 
 // give hands a try to the first sender that has budget left, or returns why there is none.
 func (f *forecast) give(k int, p *person, way string) (whyNot string) {
-	if !p.reachable(way) {
-		return "no_number"
-	}
-	whyNot = string(noWay)
-	for _, s := range f.senders.order(k, p, way) {
-		if f.tries[s] < f.senders.budget(s) {
-			f.tries[s]++
-			f.busy[s] += f.takes(s)
-			return ""
+	order := f.senders.order(k, p, way)
+	by, ok := f.senderOf(order)
+	ok = ok && p.reachable(way)
+	if f.Way == api.BySMS && p.reachable(api.ByCall) && (!ok || f.busy[by] >= TextWithin) {
+		if line, can := f.senderOf(f.senders.shared(k, ByLine)); can {
+			by, ok = line, true
 		}
-		whyNot = "budget"
 	}
-	return whyNot
-}
-
-// takes returns by how much one more try delays a sender's last.
-func (f *forecast) takes(by sender) time.Duration {
-	switch w := f.senders.ways[by.station]; {
-	case by.way == ByLine:
-		return lineCall / time.Duration(max(w.Lines, 1))
-	case by.way == api.ByCall:
-		return modemCall
-	case w.Platform:
-		return modemText / platformSpeed
+	switch {
+	case ok:
+		f.add(by)
+		return ""
+	case !p.reachable(way):
+		return "no_number"
+	case len(order) == 0:
+		return string(noWay)
 	}
-	return modemText
+	return "budget"
 }

@@ -9,7 +9,11 @@ import (
 )
 
 // Everybody is shown, pushed and texted a warning at once. Calls go to a village's first person, to him again, and then to the
-// others. The township is tried when the village is silent. Once it has answered, those who have not are called once.
+// others. The township is tried when the village is silent. Once it has answered, those who have not are called once. Where a warning
+// is only texted, a line calls whoever cannot be texted within TextWithin.
+
+// TextWithin is how long somebody may have to wait for his text before a line calls him.
+const TextWithin = 15 * time.Minute
 
 const (
 	// nextAfter is how long after an unanswered call the next person waits for the first one's second, which may find no line.
@@ -48,9 +52,12 @@ type due struct {
 	urgency     urgency
 	village     int  // its place in the warning
 	forTownship bool // he is told of silent villages
+	ifNoText    bool // a call that is made only if his text is late
 	lackedWay   bool // the try before found no way
 	noWayHere   bool // nor did that of the village's first person
 }
+
+func (d due) first() bool { return d.urgency <= firstOfVillage }
 
 // ladder finds the tries that are due.
 type ladder struct {
@@ -80,25 +87,31 @@ func (l *ladder) dueTries(now time.Time) []due {
 }
 
 func (l *ladder) climb(k int, e entry) {
-	way, first, noWayHere := wayOf(l.Terms), true, false
-	next, othersDue := firstOfVillage, true
+	first, othersDue, noWayHere := true, true, false
+	next, nextText := firstOfVillage, firstOfVillage
 	for _, p := range e.people {
-		answer := l.answerOf(p.id, e.id)
+		answer, way := l.answerOf(p.id, e.id), l.wayFor(p.id)
 		if answer == away {
 			next = inPlaceOfAway
 		}
-		if answer != "" || !p.reachable(way) {
+		if answer != "" {
 			continue
 		}
+		d := due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: next, noWayHere: noWayHere}
 		switch {
+		case !p.reachable(way):
 		case e.state == answered:
-			l.once(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: courtesy})
-		case othersDue || way != api.ByCall:
-			l.repeated(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: next, noWayHere: noWayHere})
+			l.once(due{tryKey: d.tryKey, who: p, village: k, urgency: courtesy})
+		case othersDue:
+			l.repeated(d)
 		}
-		l.textBesideCalls(due{who: p, village: k, urgency: next}, e)
-		if first {
-			first, next, othersDue = false, nextOfVillage, l.hadHisTurn(p)
+		l.textBesideCalls(due{who: p, village: k, urgency: nextText}, e)
+		l.callInPlaceOfText(d, e)
+		if p.reachable(api.BySMS) {
+			nextText = nextOfVillage
+		}
+		if first && p.reachable(way) {
+			first, next, othersDue = false, nextOfVillage, wayOf(l.Terms) != api.ByCall || l.hadHisTurn(p)
 			noWayHere = l.history(p.id, way).last.result == noWay
 		}
 	}
@@ -108,7 +121,7 @@ func (l *ladder) climb(k int, e entry) {
 
 // textBesideCalls adds one text to a person's calls, and repeats it where no station can call.
 func (l *ladder) textBesideCalls(d due, e entry) {
-	if wayOf(l.Terms) != api.ByCall || !d.who.reachable(api.BySMS) {
+	if l.wayFor(d.who.id) != api.ByCall || !d.who.reachable(api.BySMS) {
 		return
 	}
 	d.tryKey = tryKey{d.who.id, api.BySMS}
@@ -119,6 +132,16 @@ func (l *ladder) textBesideCalls(d due, e entry) {
 		l.repeated(d)
 	default:
 		l.age(d.tryKey, texts.last) // the pause before a repeat runs from now
+	}
+}
+
+// callInPlaceOfText adds a first call for somebody who is to be texted, and has not been.
+func (l *ladder) callInPlaceOfText(d due, e entry) {
+	text := l.history(d.who.id, api.BySMS).last
+	texted := l.wasTried(d.who.id, api.BySMS) || text.number > 0 && text.result == begun
+	if l.wayFor(d.who.id) == api.BySMS && e.state != answered && !texted && d.who.reachable(api.ByCall) {
+		d.tryKey, d.ifNoText = tryKey{d.who.id, api.ByCall}, true
+		l.repeated(d)
 	}
 }
 
@@ -137,15 +160,20 @@ func (l *ladder) callTownship(k int, e entry) {
 	if !e.needsTownship() {
 		return
 	}
-	way := wayOf(l.Terms)
+	how := overdue
+	if e.state == nobody { // this is all that the village gets
+		how = firstOfVillage
+	}
 	for _, p := range l.plan.townships[e.Township] {
 		if l.answerOf(p.id, e.id) != "" || has(e.people, p.id) {
 			continue
 		}
-		if p.reachable(way) {
-			l.repeated(due{tryKey: tryKey{p.id, way}, who: p, village: k, urgency: overdue, forTownship: true})
+		d := due{tryKey: tryKey{p.id, l.wayFor(p.id)}, who: p, village: k, urgency: how, forTownship: true}
+		if p.reachable(d.way) {
+			l.repeated(d)
 		}
-		l.textBesideCalls(due{who: p, village: k, urgency: overdue, forTownship: true}, e)
+		l.textBesideCalls(d, e)
+		l.callInPlaceOfText(d, e)
 	}
 }
 
@@ -189,9 +217,9 @@ func (l *ladder) repeated(d due) {
 	if underWay || waited < d.pauseAfter(h) {
 		return
 	}
-	if h.made > 0 && !d.forTownship {
+	if h.made > 0 {
 		d.urgency = again
-		if waited >= overdueAfter {
+		if waited >= overdueAfter || d.forTownship {
 			d.urgency = overdue
 		}
 	}

@@ -58,11 +58,10 @@ func newRoll(b *book, p *plan) roll {
 }
 
 func (r roll) stateOf(e entry) string {
-	way := wayOf(r.Terms)
 	switch {
 	case e.answer.answer != "":
 		return answered
-	case !slices.ContainsFunc(e.people, func(p *person) bool { return p.reachable(way) }):
+	case !slices.ContainsFunc(e.people, func(p *person) bool { return p.reachable(r.wayFor(p.id)) }):
 		return nobody
 	case slices.ContainsFunc(e.people, func(p *person) bool { return r.mayYetAnswer(p, e.id) }):
 		return calling
@@ -72,7 +71,7 @@ func (r roll) stateOf(e entry) string {
 
 // mayYetAnswer reports whether a person has tries to come, or one that has not ended.
 func (r roll) mayYetAnswer(p *person, village string) bool {
-	way := wayOf(r.Terms)
+	way := r.wayFor(p.id)
 	h := r.history(p.id, way)
 	return p.reachable(way) && r.answerOf(p.id, village) == "" && !h.usedUp() && !h.last.result.lacksWay()
 }

@@ -182,12 +182,12 @@ func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.Warni
 }
 
 func (r roll) shownPerson(p *person, village string) api.WarningPerson {
-	h := r.history(p.id, wayOf(r.Terms))
+	h := r.history(p.id, r.wayFor(p.id))
 	out := api.WarningPerson{Name: p.name, Phone: p.number, Role: p.role, Answer: r.answerOf(p.id, village), Tries: h.made}
 	if h.last.number > 0 {
 		out.Last, out.LastAt = cmp.Or(string(h.last.result), "begun"), h.last.at
 	}
-	uncalled := wayOf(r.Terms) == api.ByCall && (h.last.number == 0 || h.last.result == noWay)
+	uncalled := r.wayFor(p.id) == api.ByCall && (h.last.number == 0 || h.last.result == noWay)
 	if uncalled && r.wasTried(p.id, api.BySMS) {
 		out.Last = "texted"
 	}

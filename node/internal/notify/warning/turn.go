@@ -22,12 +22,20 @@ type turn struct {
 	*caller
 	roll    roll
 	senders senders
-	room    map[string]int // by way
+	room    map[slot]int
+	load    load                              // of the texts that are due
+	textIn  map[alerts.PersonID]time.Duration // how long each of them waits for those before it
 	quiet   map[sender]time.Duration
 	resting func(alerts.PersonID) string
 	posts   bool // a post that may have a line is in reach
 	// clerkAfter is how long this station, if it is a post, leaves the clerk's notes to the posts before it.
 	clerkAfter time.Duration
+}
+
+// slot is a way's room for first tries, or for the others.
+type slot struct {
+	way   string
+	first bool
 }
 
 // choose returns the tries that this station makes now, and what it records.
@@ -40,8 +48,12 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 	l := ladder{roll: r, age: t.ageOf, lost: t.lost}
 	for _, d := range l.dueTries(c.bell.Now()) {
 		waited := c.age(timer{tryID: tryID{r.Warning, r.Round, d.tryKey, d.number}, result: isDue})
+		if t.noteText(d); d.ifNoText && !t.textIsLate(d, waited) {
+			continue
+		}
 		if way := t.ownWay(d, waited); way != "" {
-			t.room[way]--
+			t.room[slot{way, true}]--
+			t.room[slot{way, false}]--
 			try := t.newTry(d, way)
 			tries, notes = append(tries, try), append(notes, try.note(begun))
 		} else if result, is := t.clerksNote(d, waited); is {
@@ -54,13 +66,17 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 func (c *caller) newTurn(r roll, ways Ways) *turn {
 	self := c.bell.Self.Station
 	t := &turn{caller: c, roll: r, senders: c.senders(), quiet: map[sender]time.Duration{}, resting: c.bell.People.Resting(c.bell.Now())}
-	t.room = map[string]int{ByLoudspeaker: ways.RoomFor(ByLoudspeaker, r.Terms)}
-	for _, way := range []string{ByLine, api.ByCall, api.BySMS} {
+	t.room, t.load, t.textIn = map[slot]int{}, newLoad(t.senders, r.spent), map[alerts.PersonID]time.Duration{}
+	for _, way := range []string{ByLine, api.ByCall, api.BySMS, ByLoudspeaker} {
 		left := t.senders.budget(sender{self, way})
-		if !r.Ended { // whoever was texted is told of the end
+		if way == ByLoudspeaker {
+			left = 1
+		} else if !r.Ended { // whoever was texted is told of the end
 			left -= r.spent[sender{self, way}]
 		}
-		t.room[way] = min(ways.RoomFor(way, r.Terms), left)
+		for _, first := range []bool{true, false} {
+			t.room[slot{way, first}] = min(ways.RoomFor(way, r.Terms, first), left)
+		}
 	}
 	for of, tries := range r.spent {
 		age := c.age(timer{tryID: tryID{warning: r.Warning, round: r.Round, number: tries}, of: of})
@@ -100,11 +116,29 @@ func (t *turn) rests(d due) bool {
 	return wayOf(t.roll.Terms) != api.ByCall && t.resting(d.person) != ""
 }
 
+// noteText counts a due text of a warning that is only texted.
+func (t *turn) noteText(d due) {
+	if d.way != api.BySMS || wayOf(t.roll.Terms) != api.BySMS || t.rests(d) {
+		return
+	}
+	t.textIn[d.person] = TextWithin
+	if by, ok := t.load.senderOf(t.senders.order(d.village, d.who, d.way)); ok {
+		t.textIn[d.person] = t.load.busy[by]
+		t.load.add(by)
+	}
+}
+
+// textIsLate reports whether a person will have had no text within TextWithin. One that has failed is not tried again soon.
+func (t *turn) textIsLate(d due, waited time.Duration) bool {
+	failed := t.roll.history(d.person, api.BySMS).last.result == Failed
+	return failed || !d.who.reachable(api.BySMS) || waited+t.textIn[d.person] >= TextWithin
+}
+
 // ownWay returns the way by which this station makes a try now, or "".
 func (t *turn) ownWay(d due, waited time.Duration) string {
 	self, way := t.bell.Self.Station, d.way
 	switch {
-	case way == ByLoudspeaker && d.person == api.KioskPerson(self) && t.room[way] > 0:
+	case way == ByLoudspeaker && d.person == api.KioskPerson(self) && t.room[slot{way, d.first()}] > 0:
 		return way
 	case way == ByLoudspeaker, way == byPage, t.rests(d):
 		return ""
@@ -112,7 +146,9 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 		way = api.BySMS
 	}
 	order := t.senders.order(d.village, d.who, way)
-	if way == api.ByCall && t.posts && !t.bell.Self.Kind.Trusted() {
+	if way == api.ByCall && wayOf(t.roll.Terms) != api.ByCall {
+		order = t.senders.shared(d.village, ByLine)
+	} else if way == api.ByCall && t.posts && !t.bell.Self.Kind.Trusted() {
 		order = slices.Insert(order, 0, anyLine)
 	}
 	// Who has failed comes last, as a gateway without credit must. Its fault may have passed, so it does not wait for a busy modem.
@@ -124,7 +160,7 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 			silence = waited
 		}
 		hasTurn := before == 0 || silence >= time.Duration(before)*standInAfter
-		if s.station == self && t.room[s.way] > 0 && hasTurn {
+		if s.station == self && t.room[slot{s.way, d.first()}] > 0 && hasTurn {
 			return s.way
 		}
 		if quiet, known := t.quiet[s]; known {
@@ -136,7 +172,7 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 
 // clerksNote returns what a post records of a try that no station makes. Every station pushes by itself.
 func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
-	way := wayOf(t.roll.Terms)
+	way := t.roll.wayFor(d.person)
 	switch {
 	case !t.bell.Self.Kind.Trusted() || d.way != way || waited < t.clerkAfter:
 		return "", false
@@ -148,7 +184,7 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 		return noWay, true
 	}
 	for s, quiet := range t.quiet {
-		if keyOf("", s.way).way == way && t.bell.Trusted(s.station) {
+		if (keyOf("", s.way).way == way || s.way == ByLine) && t.bell.Trusted(s.station) { // a line may yet call in place of a text
 			waited = min(waited, quiet)
 		}
 	}
@@ -158,7 +194,7 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 func (t *turn) newTry(d due, way string) Try {
 	b := t.roll.book
 	try := Try{
-		Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: d.person, Way: way, Number: d.number, ForTownship: d.forTownship,
+		Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: d.person, Way: way, Number: d.number, First: d.first(), ForTownship: d.forTownship,
 		Ended: b.Ended, round: b.Round, way: way, answers: b.answers[d.person],
 	}
 	if b.Ended {
