@@ -69,8 +69,10 @@ const (
 	BellLandline   = "landline"
 	BellNotNearest = "not_nearest"
 	BellBudget     = "budget"
-	BellShare      = "share" // the unconfirmed alarm's source, or its kind of source, has used up its share
-	BellAlike      = "alike" // he has a message about an alike alarm
+	BellShare      = "share"      // the unconfirmed alarm's source, or its kind of source, has used up its share
+	BellAlike      = "alike"      // he has a message about an alike alarm
+	BellCostly     = "costly"     // the incident has spent its half on calling again and further calls; see Cost
+	BellCardLimit  = "card_limit" // see ShortageCardLimit
 	BellEnough     = "enough"
 	BellNoAnswer   = "no_answer"
 	BellFailed     = "carrier_failed"
@@ -90,9 +92,19 @@ const (
 // BellSteps says for each way to ring a telephone what became of it: sent, or why not. An empty one was not tried.
 type BellSteps struct {
 	Push    string `json:"push,omitempty" doc:"sent, quiet_hours or day_off"`
-	SMS     string `json:"sms,omitempty" doc:"sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough, carrier_failed, or unknown: the sending station fell silent"`
+	SMS     string `json:"sms,omitempty" doc:"sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, costly, card_limit, enough, carrier_failed, or unknown: the sending station fell silent"`
 	Call    string `json:"call,omitempty" doc:"as sms, and no_answer; sent: somebody or a mailbox picked up. By a SIP line also ringing, busy, wrong_number, stopped, hung_up, heard_out or key_pressed"`
 	Webhook string `json:"webhook,omitempty" doc:"as sms"`
+}
+
+// Cost is an incident's account on one way of one station. Its extras are calling again, and calls beyond a wave's first 30.
+type Cost struct {
+	Station alerts.StationID `json:"station"`
+	Way     string           `json:"way" enum:"sms,call,line" doc:"call is the modem's"`
+	Left    int              `json:"left" doc:"of today's budget"`
+	Spent   int              `json:"spent" doc:"today, on calling again and on calls beyond a wave's first 30"`
+	Allowed int              `json:"allowed" doc:"how many more of those are sent before a dispatcher must go on"`
+	Held    bool             `json:"held,omitempty" doc:"some wait for that now"`
 }
 
 // Equal reports whether two rows have the same content.

@@ -29,13 +29,15 @@ type MeshInfo struct {
 type Shortage struct {
 	Station alerts.StationID `json:"station"`
 	Way     string           `json:"way" doc:"sms, call, line, webhook, robot or loudspeaker"`
-	What    string           `json:"what" doc:"low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up; down: the line does not work"`
+	What    string           `json:"what" doc:"low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up; down: the line does not work; card_limit: the SIM card has sent what its operator allows in an hour or a day"`
 }
 
 // What a Shortage says of a budget.
 const (
 	ShortageLow    = "low"
 	ShortageUsedUp = "used_up"
+	// ShortageCardLimit says that the SIM card has sent what its operator allows in an hour or a day. It goes on by itself.
+	ShortageCardLimit = "card_limit"
 )
 
 // MeshWeb is how people open this station.

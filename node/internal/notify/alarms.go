@@ -47,6 +47,7 @@ type summoned struct {
 	wanted bool // although others are coming
 	first  bool // fills a gap of the run card
 	nth    int  // in his wave, from 0
+	owed   int  // the first wave that was meant for him, if he is called by name
 }
 
 // urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment or a call for support.
@@ -172,6 +173,9 @@ func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 		}
 		one := summoned{Summons: s, who: p.who, metres: math.MaxFloat64}
 		one.who.Home, a.homes[p.home] = p.home, true
+		if s.ByName {
+			one.owed = rules.OwedWave(a.Incident, p.who)
+		}
 		one.wanted, one.first = wanted(p.who)
 		one.wanted = one.wanted || s.ByName || s.ByDesk || s.Support
 		if to := a.Raised.Place.Point; p.who.At != nil && to != nil {

@@ -93,6 +93,7 @@ type Notifier struct {
 	strangersLogged bool
 
 	claims claims
+	costs  costs
 
 	tester     *modemcheck.Tester
 	lineTester *modemcheck.Tester
@@ -104,8 +105,10 @@ func New(cfg Config) *Notifier {
 	n := &Notifier{
 		cfg: cfg, bell: cfg.Bell, log: cfg.Monitor.PrivateLog().Named("carriers"),
 		ladders: map[ladderKey]*ladder{}, alarms: map[alerts.IncidentID]*alarm{},
+		costs: costs{of: map[alerts.StationID]costsForm{}, refused: map[costKey]bool{}},
 	}
 	cfg.Peer.HandleTopic(claimTopic, n.receiveClaim)
+	cfg.Peer.HandleTopic(costsTopic, n.receiveCosts)
 	n.newModemRooms()
 	return n
 }
@@ -206,6 +209,7 @@ func (n *Notifier) Tick() {
 	n.cfg.Presence.SetShortages(n.shortagesLocked())
 	n.cfg.Presence.SetWarningWays(n.warningWaysLocked())
 	open := n.alarmsLocked(now)
+	n.costsLocked(open, now)
 	for _, a := range open {
 		a.told = n.toldOfAlikeLocked(a)
 		n.climbLocked(a, now)

@@ -24,6 +24,8 @@ type Budget struct {
 	Day     string         `json:"day"`
 	Used    map[string]int `json:"used,omitempty"`    // by way, for all sources and for none
 	Charges []Charge       `json:"charges,omitempty"` // the part of Used that limited sources have spent
+
+	Extras map[alerts.IncidentID]map[string]Extra `json:"extras,omitempty"` // by way
 }
 
 // Charge is what one incident has cost its source on one way.

@@ -3004,7 +3004,7 @@ export interface BellSteps {
    */
   push?: string;
   /**
-   * sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, enough, carrier_failed, or unknown: the sending station fell silent
+   * sent, waiting, quiet_hours, day_off, no_number, landline, not_nearest, budget, share, alike, costly, card_limit, enough, carrier_failed, or unknown: the sending station fell silent
    */
   sms?: string;
   /**
@@ -6520,7 +6520,7 @@ export interface Shortage {
    */
   way: string;
   /**
-   * low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up; down: the line does not work
+   * low or used_up: the day's budget; phones, inputs or lifelines: the share of their unconfirmed alarms is used up; down: the line does not work; card_limit: the SIM card has sent what its operator allows in an hour or a day
    */
   what: string;
 }

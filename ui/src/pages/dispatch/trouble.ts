@@ -1,7 +1,7 @@
 import type { Cell, Mesh } from '../../lib/api/api';
 
-/** What a station may be short of today, the worst first: its telephone line, its budget, or the share of a kind of source. */
-const shortOf = ['down', 'used_up', 'low', 'lifelines', 'inputs', 'phones'] as const;
+/** What a station may be short of today, the worst first: its telephone line, its budget, its SIM card's limit, or the share of a kind of source. */
+const shortOf = ['down', 'used_up', 'card_limit', 'low', 'lifelines', 'inputs', 'phones'] as const;
 
 /** Problems of the mesh that dispatchers can act on or need to know. */
 export type Trouble =

@@ -83,6 +83,7 @@ export const dispatch = {
   'dispatch.trouble.short.and': ', ',
   'dispatch.trouble.short.down': '{where}: not working. Pages and pushes still work; telephone those who are not reached',
   'dispatch.trouble.short.used_up': "{where}: today's budget is used up until midnight. Pages and pushes still work; telephone those who are not reached",
+  'dispatch.trouble.short.card_limit': "{where}: the SIM card is at the operator's limit for the hour or day, and goes on by itself. Telephone those who are not reached",
   'dispatch.trouble.short.low': "{where}: today's budget is running low. Cancel false alarms soon; the technicians can raise the budget",
   'dispatch.trouble.short.phones': "{where}: today's share for residents' phones is used up. Their alarms are sent once you confirm them",
   'dispatch.trouble.short.lifelines': "{where}: today's share for calls for help is used up. Ring back at once; their alarms are sent once you confirm them",

@@ -82,6 +82,8 @@ export const enReach: Record<keyof typeof zhReach, string> = {
   'missed.budget': 'the limit for today is reached',
   'missed.share': "today's share for unconfirmed alarms is used up",
   'missed.alike': 'one message for alike alarms of one source',
+  'missed.costly': 'half the budget is spent; waits for the desk to go on',
+  'missed.card_limit': 'the SIM card is at its limit of texts',
   'missed.enough': 'enough are coming',
   'missed.no_answer': 'not picked up',
   'rung.step': '{how}: {what}',

@@ -84,6 +84,7 @@ export const dispatch = {
   'dispatch.trouble.short.and': '、',
   'dispatch.trouble.short.down': '{where}现在不能用：页面和推送照常，没送达的人请打电话通知',
   'dispatch.trouble.short.used_up': '{where}今日额度已用完，零点恢复：页面和推送照常，没送达的人请打电话通知',
+  'dispatch.trouble.short.card_limit': '{where}的 SIM 卡已到运营商每小时或每天的上限，过后自动接着发：没送达的人请打电话通知',
   'dispatch.trouble.short.low': '{where}今日额度快用完了：请尽快取消误报；要加额度请找技术人员',
   'dispatch.trouble.short.phones': '{where}留给群众手机报警的今日份额已用完：核实属实后才会照常通知',
   'dispatch.trouble.short.lifelines': '{where}留给一键电话求助的今日份额已用完：请立即回拨，核实属实后才会照常通知',

@@ -81,6 +81,8 @@ export const zhReach = {
   'missed.budget': '今日额度用完',
   'missed.share': '未核实报警的今日份额用完',
   'missed.alike': '同一来源的同类报警只通知一次',
+  'missed.costly': '已用掉一半额度，等调度点继续叫',
+  'missed.card_limit': 'SIM 卡发短信已到上限',
   'missed.enough': '人手已够',
   'missed.no_answer': '未接',
   'rung.step': '{how}：{what}',
