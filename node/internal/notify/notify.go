@@ -94,6 +94,7 @@ type Notifier struct {
 	strangersLogged bool
 
 	claims claims
+	costs  costs
 
 	tester     *modemcheck.Tester
 	lineTester *modemcheck.Tester
@@ -105,9 +106,11 @@ func New(cfg Config) *Notifier {
 	n := &Notifier{
 		cfg: cfg, bell: cfg.Bell, log: cfg.Monitor.PrivateLog().Named("carriers"),
 		ladders: map[ladderKey]*ladder{}, alarms: map[alerts.IncidentID]*alarm{},
+		costs: costs{of: map[alerts.StationID]costsForm{}, refused: map[costKey]bool{}},
 	}
 	n.ctx, n.stop = context.WithCancel(context.Background())
 	cfg.Peer.HandleTopic(claimTopic, n.receiveClaim)
+	cfg.Peer.HandleTopic(costsTopic, n.receiveCosts)
 	n.newModemRooms()
 	return n
 }
@@ -214,6 +217,7 @@ func (n *Notifier) Tick() {
 	n.cfg.Presence.SetWarningWays(n.warningWaysLocked())
 	n.clearQueuesLocked()
 	open := n.alarmsLocked(now)
+	n.costsLocked(open, now)
 	for _, a := range open {
 		a.told = n.toldOfAlikeLocked(a)
 		n.tellPlacesLocked(a, now)
