@@ -44,7 +44,7 @@ func (n *Notifier) toldOfAlikeLocked(a *alarm) map[recipient]bool {
 	}
 	for _, w := range n.ways {
 		for _, o := range w.queue { // of the alarms before this one
-			if to := (recipient{o.key.Person, o.key.step}); o.about != nil && isAlike(o.about.ID) && !told[to] {
+			if to := (recipient{o.key.Person, o.key.step}); o.Wave > 0 && isAlike(o.key.Incident) && !told[to] {
 				told[to] = false
 			}
 		}

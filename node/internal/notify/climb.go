@@ -143,7 +143,7 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	c.noteHeld(c.alarm, w, s.who.Person, s.Summons, held)
 	if held != "" {
 		c.explain(s, step, held)
-		return held != api.BellBudget && held != api.BellCardLimit
+		return held == api.BellShare || held == api.BellAlike
 	}
 	if whyNot != "" {
 		if name != api.ByCall { // the text's row has said it, and a modem calls few

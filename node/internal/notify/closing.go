@@ -38,7 +38,7 @@ func (n *Notifier) oweClosingCallLocked(number string, ends []end) {
 	if !slices.ContainsFunc(ends, func(e end) bool { return !time.Now().Before(e.step(api.ByCall).endAgainAt) }) {
 		return
 	}
-	o := &owed{key: owedKey{ends[0].ladderKey, api.ByCall, endKey}, rank: closing, cost: n.followUpCost(ends[0].ladder), about: ends[0].incident}
+	o := &owed{key: owedKey{ends[0].ladderKey, api.ByCall, endKey}, rank: closing, cost: n.followUpCost(ends[0].ladder)}
 	o.To, o.Incident = number, string(ends[0].Incident)
 	o.begin = func() {
 		for _, e := range ends {

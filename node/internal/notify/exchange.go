@@ -9,7 +9,6 @@ import (
 
 	"go.uber.org/zap"
 
-	"hivemesh/alerts"
 	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers"
@@ -68,8 +67,6 @@ type owed struct {
 	rank rank
 	cost cost
 
-	// about is the incident as it was when this was found to be owed. If it has changed, the way waits for the next tick.
-	about *alerts.Incident
 	// keep is for a message that is said only once: it stays in the queue while keep is true.
 	keep func() bool
 	// begin may complete the content. review is asked at each tick of a call, and returns why to hang up. All three may be nil.
@@ -137,6 +134,7 @@ func (n *Notifier) isSendingLocked(k owedKey) bool {
 
 // clearQueuesLocked begins a tick: only what is kept stays.
 func (n *Notifier) clearQueuesLocked() {
+	n.outdated = false
 	for _, w := range n.ways {
 		retries := map[owedKey]retry{}
 		w.queue = slices.DeleteFunc(w.queue, func(o *owed) bool {
@@ -182,7 +180,7 @@ func (n *Notifier) serveLocked() {
 			}
 			n.startLocked(w, o)
 		}
-		if w.calls {
+		if w.calls && !n.outdated {
 			n.makeRoomLocked(w)
 		}
 	}
@@ -212,7 +210,7 @@ func (n *Notifier) nextLocked(w *way) (next *owed) {
 			next = o
 		}
 	}
-	if next == nil || n.isStale(next) {
+	if next != nil && next.keep == nil && w.calls && n.outdated {
 		return nil
 	}
 	return next
@@ -220,14 +218,6 @@ func (n *Notifier) nextLocked(w *way) (next *owed) {
 
 func (n *Notifier) mayGoLocked(w *way, o *owed) bool {
 	return !time.Now().Before(w.retries[o.key].at) && !w.pausesFor(o.cost) && n.heldLocked(w, o.cost) == "" && (o.keep == nil || o.keep())
-}
-
-func (n *Notifier) isStale(o *owed) bool {
-	if o.about == nil {
-		return false
-	}
-	now, _ := n.bell.View.Shown(o.about.ID)
-	return now != o.about
 }
 
 // callToLocked returns the call in progress to a number, or nil. A second one would only get the busy tone.
@@ -250,9 +240,6 @@ func (n *Notifier) makeRoomLocked(w *way) {
 		his := n.callToLocked(o.To)
 		if served[o.To] || his != nil && his.stopped == nil && !his.givesWayTo(o) || !n.mayGoLocked(w, o) {
 			continue
-		}
-		if n.isStale(o) {
-			return
 		}
 		switch other := n.leastUrgentLocked(w); {
 		case his != nil && his.way == w && his.stopped == nil: // it frees its own line
@@ -315,6 +302,7 @@ func (n *Notifier) finishLocked(s *sending, state sipline.State, err error) {
 	out := outcome{state: state}
 	switch {
 	case state == sipline.KeyPressed:
+		n.outdated = n.outdated || s.keep == nil
 	case n.ctx.Err() != nil && (err != nil || s.way.calls):
 		out.stopped = errGaveWay // it is sent after the restart
 	case s.stopped != nil:

@@ -113,7 +113,7 @@ func (n *Notifier) endLocked(e end) (call bool) {
 			continue
 		}
 		o := n.followUpText(w, e.ladder, endKey)
-		if o.about, o.Ended = e.incident, true; !n.isComing(e.ladder) {
+		if o.Ended = true; !n.isComing(e.ladder) {
 			o.rank = awaited
 		}
 		o.begin = func() { o.Text = n.endText(e) }

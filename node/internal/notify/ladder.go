@@ -101,7 +101,7 @@ func rankOf(from quota.Source) rank {
 func (n *Notifier) summonsLocked(w *way, a *alarm, who alerts.PersonID, s alerts.Summons, c cost, text func(*ladder) string) *owed {
 	i, l := a.Incident, n.ladderLocked(a.Incident, who)
 	st, k, title := l.step(w.step()), l.ladderKey, ""
-	o := &owed{key: owedKey{k, w.step(), bell.Key(s)}, rank: rankOf(c.source), cost: c, about: i}
+	o := &owed{key: owedKey{k, w.step(), bell.Key(s)}, rank: rankOf(c.source), cost: c}
 	o.Message = notifiers.Message{To: n.addressOf(who, w), Person: string(who), Incident: string(i.ID), Wave: s.Wave}
 	if !s.Event.IsZero() {
 		o.Key = bell.Key(s)

@@ -90,6 +90,7 @@ type Notifier struct {
 	alarms          map[alerts.IncidentID]*alarm
 	card            card
 	sending         []*sending // the oldest first
+	outdated        bool       // a key has answered an alarm since the tick, whose next calls wait for the next one
 	firstTick       time.Time
 	strangersLogged bool
 

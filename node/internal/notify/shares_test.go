@@ -15,6 +15,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/harness/roomtest"
+	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/notifiers"
 )
 
@@ -96,14 +97,14 @@ func (p *post) dropped(way, reason string) (n float64) {
 }
 
 // listen gives the station another way, and returns a function for what that has sent.
-func (p *post) listen(name string, ahead int) func() []notifiers.Message {
+func (p *post) listen(name string) func() []notifiers.Message {
 	var sent []notifiers.Message
-	p.notifier.addWay(name, ahead, sender{name, func(_ context.Context, m notifiers.Message) error {
+	p.notifier.addWay(&way{name: name, group: strings.HasPrefix(name, "robot"), send: func(_ context.Context, s *sending) (sipline.State, error) {
 		p.notifier.mu.Lock()
 		defer p.notifier.mu.Unlock()
-		sent = append(sent, m)
-		return nil
-	}}).group = strings.HasPrefix(name, "robot")
+		sent = append(sent, s.Message)
+		return sipline.NoAnswer, nil
+	}})
 	return func() []notifiers.Message {
 		p.notifier.mu.Lock()
 		defer p.notifier.mu.Unlock()
@@ -141,7 +142,7 @@ func TestEachSourceAndEachKindHasAShareAndTheDeskKeepsTheRest(t *testing.T) {
 			t.Errorf("the file holds %s", saved)
 		}
 
-		webhook, before := p.listen(api.ByWebhook, 50), p.dropped(api.BySMS, api.BellShare)
+		webhook, before := p.listen(api.ByWebhook), p.dropped(api.BySMS, api.BellShare)
 		held := p.report(prankster, "fire", func(b *alerts.Raised) { b.Grade = alerts.Grade2 })
 		p.wait(time.Minute)
 		if why, n := p.steps(held, ids[0]).SMS, p.dropped(api.BySMS, api.BellShare)-before; why != api.BellShare || n != 5 || len(webhook()) > 0 {
@@ -268,7 +269,7 @@ func TestCallsTheWebhookRobotsAndTheLoudspeakerHaveShares(t *testing.T) {
 	atThePost(t, func(p *post) {
 		p.settings.CallsPerDay = new(4)
 		p.restart()
-		ids, robot, speaker := append(p.volunteers(4), "vol-gao"), p.listen("robot-1", 20), p.listen(byLoudspeaker, 1)
+		ids, robot, speaker := append(p.volunteers(4), "vol-gao"), p.listen("robot-1"), p.listen(byLoudspeaker)
 		wide := func(b *alerts.Raised) { b.Ring = 8000 } // it takes in the post's kiosk and its people
 		for range 10 {
 			p.report(smoke, "fire", wide)
@@ -297,7 +298,7 @@ func TestCallsTheWebhookRobotsAndTheLoudspeakerHaveShares(t *testing.T) {
 		p.settings.SMSPerDay, p.settings.CallsPerDay = new(0), new(0)
 		p.restart()
 		p.volunteers(120)
-		webhook := p.listen(api.ByWebhook, 50)
+		webhook := p.listen(api.ByWebhook)
 		in := p.reportTen(smoke)[0]
 		p.wait(20 * time.Second)
 		genuine := p.Raise(alerts.Raised{Category: "emergency"})
