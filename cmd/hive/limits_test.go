@@ -186,6 +186,7 @@ var limitSources = map[string]string{
 	"calls of a telephone line for one wave":            "node/internal/notify maxLineCalls",
 	"calls of a telephone line at once":                 "node/internal/host/config MaxLines",
 	"people of one wave who go to the webhook":          "node/internal/notify maxPerWave",
+	"texts of one SIM card":                             "node/internal/host/config DefaultCardPerHour DefaultCardPerDay",
 	"changes of an answer by push, text or key":         "node/internal/notify/bell maxAnswers",
 	"missed calls passed to the desk":                   "node/internal/notify/lifeline missedAtOnce missedEvery",
 	"orders of one alarm that are pushed at once":       "node/internal/notify/push maxOrders",

@@ -29,7 +29,7 @@ type gateway struct {
 type lineCall struct {
 	to, said string
 	ended    bool
-	acts     chan rune // 'p' picks up and listens, '1' and '2' are keys, 'x' loses the gateway
+	acts     chan rune // 'p' picks up and listens, '1' and '2' are keys, 'b' is busy, 'x' loses the gateway
 }
 
 func withALine(t *testing.T, lines int, modem string, f func(*post, *gateway)) {
@@ -86,6 +86,8 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 			switch act {
 			case 'x':
 				return state, errors.New("gone")
+			case 'b':
+				return sipline.Busy, nil
 			case 'l': // picks up, and is still listening
 				state = sipline.PickedUp
 			case 'p':

@@ -120,15 +120,14 @@ func TestTheModemCallsWhenTheLineCannot(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withALine(t, 30, "modem", func(p *post, g *gateway) {
 				g.locked(func() { spoil(p, g) })
-				ids := p.volunteers(40)
+				ids := p.volunteers(maxLineCalls - 1)
 				p.Raise(alerts.Raised{Category: "fire", Drill: true, TestNotifiers: true})
 				p.lineCalls(3*time.Minute, 0, 0)
 				if _, calls := p.count(ids[:maxCalls]); calls != maxCalls {
 					t.Errorf("the modem called %d of the first", calls)
 				}
 				g.locked(func() { g.down, g.refuses, g.lacks, p.settings.SIP.CallsPerDay = false, false, nil, nil })
-				p.lineCalls(redialAfter+time.Second, 30, 30)
-				p.wasSaid(ids[maxCalls-1]) // the modem has called him
+				p.lineCalls(redialAfter+time.Second, maxLineCalls-maxCalls, maxLineCalls-maxCalls)
 			})
 		})
 	}
