@@ -32,6 +32,7 @@ type alarm struct {
 	seen     map[string]time.Time // when this station first saw each summons
 	summoned []summoned           // those who matter most first
 	homes    map[alerts.StationID]bool
+	there    map[alerts.StationID]bool // see livesThere
 	lookedAt time.Time
 
 	source quota.Source       // that pays for it; none once it is confirmed
@@ -47,7 +48,10 @@ type summoned struct {
 	wanted bool // although others are coming
 	first  bool // fills a gap of the run card
 	nth    int  // in his wave, from 0
+	owed   int  // the first wave that was meant for him, if he is called by name
 }
+
+func (s summoned) forRunCard() bool { return s.ByName && s.first }
 
 // urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment or a call for support.
 func urgent(i *alerts.Incident) bool { return i.AlarmOpen() && i.Grade <= alerts.Grade2 }
@@ -164,7 +168,7 @@ func (n *Notifier) assigned(i *alerts.Incident, at *presence.Whereabouts) []pers
 func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 	rules, countyTime := n.bell.County.Rules(), n.bell.Now()
 	wanted := rules.Wanted(a.Incident, n.bell.Listener)
-	a.summoned, a.lookedAt = nil, now
+	a.summoned, a.there, a.lookedAt = nil, map[alerts.StationID]bool{}, now
 	for _, p := range among {
 		s, ok := rules.SummonsFor(a.Incident, p.who, countyTime)
 		if !ok || s.Event.IsZero() && !urgent(a.Incident) {
@@ -172,6 +176,9 @@ func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 		}
 		one := summoned{Summons: s, who: p.who, metres: math.MaxFloat64}
 		one.who.Home, a.homes[p.home] = p.home, true
+		if s.ByName {
+			one.owed = rules.OwedWave(a.Incident, p.who)
+		}
 		one.wanted, one.first = wanted(p.who)
 		one.wanted = one.wanted || s.ByName || s.ByDesk || s.Support
 		if to := a.Raised.Place.Point; p.who.At != nil && to != nil {
