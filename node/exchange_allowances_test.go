@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -143,10 +144,10 @@ func (n *night) checkTexts() {
 			n.broke(allowances, "the card has sent %d %s in a day", len(texts), what)
 		}
 	}
-	all := n.texts()
-	check("texts", all, cardTextsAnHour, cardTextsADay)
+	all, aDay := n.texts(), *cmp.Or(n.ways.CardPerDay, new(cardTextsADay))
+	check("texts", all, cardTextsAnHour, aDay)
 	warnings := slices.DeleteFunc(slices.Clone(all), func(m modemsim.Message) bool { return !isWarningText(m) })
-	check("texts of the warning", warnings, cardTextsAnHour*4/5, cardTextsADay*4/5)
+	check("texts of the warning", warnings, cardTextsAnHour*4/5, aDay*4/5)
 	if summonses := count(all, isSummonsText); summonses > *n.ways.SMSPerDay {
 		n.broke(allowances, "%d people were summoned by text, with a budget of %d", summonses, *n.ways.SMSPerDay)
 	}
