@@ -45,8 +45,8 @@ func (n *night) reasonStands(c *lineCall) bool {
 	switch c.why {
 	case forAlarm:
 		return n.alarms[c.about].summoned[p] != nil
-	case forClosing:
-		return true
+	case forClosing: // or a summons that was handed over just as its alarm ended
+		return n.alarms[c.about] == nil || slices.Contains(n.accepted(n.alarms[c.about]), p)
 	}
 	if slices.ContainsFunc(n.warning.changed, func(at time.Time) bool { return !at.Before(c.asked) && !at.After(c.dropped) }) {
 		return false
@@ -60,13 +60,13 @@ func (n *night) reasonStands(c *lineCall) bool {
 // because no line was free.
 func (n *night) checkDrops() {
 	const atOnce = 2 * time.Second
-	confirmed := map[*lineCall]*alarmCall{}
+	summonses := map[*lineCall]*alarmCall{}
 	for _, c := range n.watch.summonses {
-		confirmed[c.lineCall] = c
+		summonses[c.lineCall] = c
 	}
 	outranks := func(c *alarmCall, dropped *lineCall) bool {
-		other := confirmed[dropped]
-		return c.first && (other == nil || !other.first || n.alarms[other.about].again[other.wave] || c.confirmed && !other.confirmed)
+		other := summonses[dropped]
+		return !n.alarms[c.about].again[c.wave] && (other == nil || !other.first || other.again || c.confirmed && !other.confirmed)
 	}
 	for _, c := range n.watch.dropped {
 		together := slices.DeleteFunc(slices.Clone(n.watch.dropped), func(o *lineCall) bool { return !o.dropped.Equal(c.dropped) })
@@ -79,7 +79,8 @@ func (n *night) checkDrops() {
 		case n.excused(c.dropped, cleared.Add(atOnce)):
 		case slices.ContainsFunc(instead, func(s *alarmCall) bool { return s.to == c.to && outranks(s, c) }):
 		case !slices.ContainsFunc(instead, func(s *alarmCall) bool { return outranks(s, c) }):
-			n.broke(noDrops, "%s was hung up at %s, and no higher call took its place", c, clockOf(c.dropped))
+			next := n.calls[max(0, slices.IndexFunc(n.calls, func(o *lineCall) bool { return !o.asked.Before(c.ended) }))]
+			n.broke(noDrops, "%s was hung up at %s (%v) for no higher call; the next was %s", c, clockOf(c.dropped), c.cause, next)
 		case len(instead) < len(together)+free:
 			n.broke(noDrops, "%s was one of %d that were hung up at %s for %d calls, while %d lines were free", c, len(together), clockOf(c.dropped), len(instead), free)
 		}

@@ -104,6 +104,7 @@ type lineCall struct {
 	dropped time.Time // the station has hung up before its end
 	ended   time.Time // its line is free again
 	failed  bool      // the gateway was gone
+	cause   error     // of the hang-up
 	reply   reaction
 }
 
@@ -228,7 +229,7 @@ func (g *pacedGateway) Call(ctx context.Context, to string, s sipline.Speech) (s
 	case g.slots <- struct{}{}:
 		defer func() { <-g.slots }()
 	case <-ctx.Done():
-		c.dropped = time.Now()
+		c.dropped, c.cause = time.Now(), context.Cause(ctx)
 		return sipline.NoAnswer, nil
 	}
 	if !g.Condition().Usable {
@@ -247,6 +248,7 @@ func (g *pacedGateway) Call(ctx context.Context, to string, s sipline.Speech) (s
 	case <-gone:
 		return sipline.NoAnswer, errGatewayGone
 	case c.dropped = <-cancelled:
+		c.cause = context.Cause(ctx)
 	case <-time.After(reply.takes()):
 		c.reply, state = reply, finishCall(s, reply)
 	}

@@ -56,6 +56,7 @@ type alarmCall struct {
 	wave      int
 	confirmed bool
 	first     bool // among its wave's firstCalls
+	again     bool // the desk has asked for it, or he has had a call before
 }
 
 // lineWatch is what has been seen of the line and the modem.
@@ -163,6 +164,7 @@ func (n *night) noteSummons(c *lineCall) {
 	a := n.alarms[c.about]
 	call := &alarmCall{lineCall: c, wave: a.waveOf[n.people[c.to]], confirmed: !a.Unconfirmed()}
 	call.first = count(a.calls, func(o *alarmCall) bool { return o.wave == call.wave && o.whole() }) < firstCalls
+	call.again = a.again[call.wave] || slices.ContainsFunc(a.calls, func(o *alarmCall) bool { return o.to == c.to && o.whole() })
 	a.calls, n.watch.summonses = append(a.calls, call), append(n.watch.summonses, call)
 }
 
@@ -277,7 +279,7 @@ func (n *night) owedSummons(a *nightAlarm) (out []*inhabitant) {
 		return nil
 	case a.Unconfirmed() && (len(a.calls) >= min(budget/10, firstCalls) || unconfirmed >= budget/5):
 		return nil
-	case count(a.calls, func(c *alarmCall) bool { return !c.first || a.again[c.wave] })+firstCalls >= (budget-spent(a.seen))/2:
+	case count(a.calls, func(c *alarmCall) bool { return !c.first || c.again })+firstCalls >= (budget-spent(a.seen))/2:
 		return slices.DeleteFunc(out, func(p *inhabitant) bool { return !n.amongFirst(a, p) })
 	}
 	return out
