@@ -24,6 +24,11 @@ var (
 	// A run of digits, with what people write within one number.
 	numberRun = regexp.MustCompile(`[+(]*\d[\d\s().-]*`)
 	digitRun  = regexp.MustCompile(`\d+`)
+
+	chinaCode     = regexp.MustCompile(`^(?:\+|00)86(\d+)$|^86(\d{10,})$`) // a local number may begin with 86 too
+	foreign       = regexp.MustCompile(`^00([1-9]\d{7,})$`)
+	areaCode      = regexp.MustCompile(`^(?:10|[2-9]\d)\d{8,}$`)                    // a landline as it is dialled from abroad
+	serviceNumber = regexp.MustCompile(`^(?:[13-9]00|95[06-9]|96|86|106[59]\d{7})`) // begins as no landline does
 )
 
 // Phone parses a telephone number as people type it and returns its digits, with a + where it begins with one. It refuses a
@@ -166,26 +171,31 @@ func isMobile(number string) bool {
 // isPlainMobile reports whether a text is a mobile number and nothing else, as nearly every cell of a long list is.
 func isPlainMobile(text string) bool { return isMobile(text) && strings.Trim(text, "0123456789") == "" }
 
-// PlainPhone returns the one spelling of a telephone number: its digits as they are dialled within China. A text that is no
-// number is returned as it is. It takes numbers that Phone refuses, because registers may hold them.
+// PlainPhone returns the one spelling of a telephone number: its digits as they are dialled within China, or a + and the digits
+// of a foreign number. A mobile number has no 0 before it, and an area code has one. A number without an area code stays so, and
+// a text that is no number is returned as it is. It takes numbers that Phone refuses, because registers may hold them.
 func PlainPhone(text string) string {
 	number, err := Digits(text)
 	if err != nil {
-		return text
+		number = text // a prefix may have made it too long
 	}
-	return withinChina(number)
+	// Ningxia's area codes begin as the 95 service numbers do, and Beijing's as the 10 ones, which lostZero leaves out.
+	if lostZero.MatchString(number) && !serviceNumber.MatchString(number) && !strings.HasPrefix(number, "95") {
+		return "0" + number
+	}
+	return foreign.ReplaceAllString(withinChina(number), "+$1")
 }
 
-// withinChina removes China's country code from a number.
+// withinChina removes China's country code from a number, and the 0 that a landline dials before a distant mobile.
 func withinChina(number string) string {
-	for _, china := range []string{"+86", "0086", "86"} {
-		switch rest, ok := strings.CutPrefix(number, china); {
-		case !ok || rest == "":
-		case len(rest) == 11 && rest[0] == '1': // a mobile
-			return rest
-		case china != "86": // a landline, whose area code is given without its 0 from abroad
-			return "0" + strings.TrimPrefix(rest, "0")
+	if m := chinaCode.FindStringSubmatch(number); m != nil {
+		number = m[1] + m[2]
+		if areaCode.MatchString(number) && !serviceNumber.MatchString(number) {
+			return "0" + number
 		}
+	}
+	if rest, ok := strings.CutPrefix(number, "0"); ok && isPlainMobile(rest) {
+		return rest
 	}
 	return number
 }

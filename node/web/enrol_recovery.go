@@ -61,7 +61,7 @@ func (s *recoveryServer) recoverBySMS(_ context.Context, c *call, in *phoneInput
 	if s.demo {
 		return nil, api.NewProblem(http.StatusNotFound, "demo", "the demo county has no invitations", "sign in as anybody of GET /v1/people")
 	}
-	phone := normalizePhone(in.Body.Phone)
+	phone := numberIn(in.Body.Phone)
 	if wait := s.attempts.take(time.Now(), attempt{"lost", c.from, recoveryRate}, attempt{"losts", "", allRecoveriesRate}, attempt{"text", phone, smsRate}); wait > 0 {
 		return nil, tooManyAttempts(wait, "too many requests for a code by SMS", "or ask your grid leader or a village cadre for an invitation")
 	}
@@ -97,7 +97,7 @@ func (s *recoveryServer) byPhone(phone string, ok func(alerts.Person) bool) (fou
 	}
 	for _, p := range s.county.People() {
 		contact, here := s.registry.Contact(p.ID)
-		if !here || normalizePhone(contact.Phone) != phone || len(p.Roles) == 0 || !ok(p) {
+		if !here || numberIn(contact.Phone) != phone || len(p.Roles) == 0 || !ok(p) {
 			continue
 		}
 		if found != "" {
@@ -108,8 +108,8 @@ func (s *recoveryServer) byPhone(phone string, ok func(alerts.Person) bool) (fou
 	return found
 }
 
-// normalizePhone returns the number in a text, which may have a remark beside it.
-func normalizePhone(text string) string {
+// numberIn leaves off the remark that may stand beside a number.
+func numberIn(text string) string {
 	return sheet.PlainPhone(strings.Map(func(r rune) rune {
 		if r >= '0' && r <= '9' || r == '+' {
 			return r

@@ -49,7 +49,7 @@ func (l *Line) newAgent(s *socket) *agent {
 	}
 	login, _, _ := strings.Cut(l.cfg.Login, "@")
 	// The constructors fail only for options that are not used here.
-	a.ua, _ = sipgo.NewUA(sipgo.WithUserAgent(cmp.Or(url.PathEscape(login), digits(l.cfg.Number), "hive")), sipgo.WithUserAgentHostname(a.target.Host))
+	a.ua, _ = sipgo.NewUA(sipgo.WithUserAgent(cmp.Or(url.PathEscape(login), l.cfg.ownNumber(), "hive")), sipgo.WithUserAgentHostname(a.target.Host))
 	a.client, _ = sipgo.NewClient(a.ua, sipgo.WithClientNAT())
 	server, _ := sipgo.NewServer(a.ua)
 	a.client.TxRequester = a

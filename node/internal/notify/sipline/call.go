@@ -36,7 +36,7 @@ type refusal struct {
 // the state reached (NoAnswer before a pick-up). An error is bilingual and
 // means that the gateway did not carry the call.
 func (l *Line) Call(ctx context.Context, to string, s Speech) (State, error) {
-	number := digits(to)
+	number := dialled(to)
 	if number == "" {
 		return WrongNumber, nil
 	}

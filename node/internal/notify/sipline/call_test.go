@@ -216,8 +216,8 @@ func TestOnlyDigitsAreDialled(t *testing.T) {
 		"+86 138-0000-0001": mobile, "+861012345678": "01012345678", "+85212345678": "0085212345678", "801": "801",
 		"": "", "+": "", "1@host2": "", "1\r\nTo: 2": "", "*21*1#": "",
 	} {
-		if got := digits(number); got != want {
-			t.Errorf("digits(%q) = %q, want %q", number, got, want)
+		if got := dialled(number); got != want {
+			t.Errorf("dialled(%q) = %q, want %q", number, got, want)
 		}
 	}
 }

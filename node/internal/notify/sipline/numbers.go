@@ -4,6 +4,8 @@ import (
 	"strings"
 
 	"github.com/emiago/sipgo/sip"
+
+	"hivemesh/node/sheet"
 )
 
 // caller returns the number that is calling, or "".
@@ -19,20 +21,26 @@ func caller(invite *sip.Request) string {
 	return number
 }
 
-// digits returns a number as it is dialled in China, or "" if it is not a number.
-func digits(number string) string {
-	number = strings.NewReplacer(" ", "", "-", "").Replace(number)
-	bare, international := strings.CutPrefix(number, "+")
-	national, chinese := strings.CutPrefix(number, "+86")
+// digits returns the keys that dial a text, or "" if it is not a number.
+func digits(text string) string {
+	keys := strings.NewReplacer(" ", "", "-", "").Replace(text)
+	bare, international := strings.CutPrefix(keys, "+")
 	switch {
 	case bare == "" || len(bare) > 32 || strings.Trim(bare, "0123456789") != "":
 		return ""
-	case chinese && len(national) == 11 && national[0] == '1': // a mobile
-		return national
-	case chinese:
-		return "0" + strings.TrimPrefix(national, "0")
 	case international:
 		return "00" + bare
 	}
 	return bare
+}
+
+// dialled returns the keys that call a telephone from within China, or "".
+func dialled(number string) string { return digits(sheet.PlainPhone(number)) }
+
+// ownNumber returns the line's number for its requests. Gateways know an account by it, so bare digits stay as they are written.
+func (cfg Config) ownNumber() string {
+	if strings.Contains(cfg.Number, "+") {
+		return dialled(cfg.Number)
+	}
+	return digits(cfg.Number)
 }

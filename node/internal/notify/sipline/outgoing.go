@@ -118,7 +118,7 @@ func (o *outgoing) invite(d *diago.DialogClientSession) {
 		Username: cmp.Or(cfg.Login, cfg.Number), Password: cfg.Password, OnResponse: o.follow(d.InviteRequest),
 		Headers: []sip.Header{new(sip.CallIDHeader(o.id)), &sip.CSeqHeader{SeqNo: 1, MethodName: sip.INVITE}},
 	}
-	options.WithCaller("", cmp.Or(digits(cfg.Number), o.agent.ua.Name()), o.agent.target.Host)
+	options.WithCaller("", cmp.Or(cfg.ownNumber(), o.agent.ua.Name()), o.agent.target.Host)
 	m, err := d.Invite(ctx, options)
 	if d.LoadState() != sip.DialogStateEstablished {
 		return
