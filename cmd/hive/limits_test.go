@@ -185,6 +185,7 @@ var limitSources = map[string]string{
 	"texts and calls of one station for one wave":       "node/internal/notify maxTexts maxCalls",
 	"calls of a telephone line for one wave":            "node/internal/notify maxLineCalls",
 	"calls of a telephone line at once":                 "node/internal/host/config MaxLines",
+	"SIP packets of a telephone line":                   "node/internal/notify/sipline maxPackets paceWindow maxOutbox",
 	"people of one wave who go to the webhook":          "node/internal/notify maxPerWave",
 	"changes of an answer by push, text or key":         "node/internal/notify/bell maxAnswers",
 	"missed calls passed to the desk":                   "node/internal/notify/lifeline missedAtOnce missedEvery",

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/emiago/diago"
 	"github.com/emiago/diago/media"
@@ -72,6 +73,13 @@ func (l *Line) newAgent(s *socket) *agent {
 
 // Request sends every request to the gateway's address. sipgo would follow Contact and Route to any host.
 func (a *agent) Request(ctx context.Context, req *sip.Request) (sip.ClientTransaction, error) {
+	if !req.IsAck() {
+		done, err := a.socket.line.awaitTurn(ctx, req)
+		defer done()
+		if err != nil {
+			return nil, err
+		}
+	}
 	a.mu.RLock()
 	defer a.mu.RUnlock()
 	if a.closed {
@@ -89,7 +97,26 @@ func (a *agent) Request(ctx context.Context, req *sip.Request) (sip.ClientTransa
 	if err != nil {
 		return nil, err
 	}
+	if req.Method == sip.OPTIONS || req.Method == sip.REGISTER {
+		time.AfterFunc(a.socket.line.wait.reply, tx.Terminate) // a deadline in ctx would count the wait for the pace
+	}
 	return tx, nil
+}
+
+// awaitTurn is pace.await for a request. Probes and registrations go first, then calls in the order of Call, then hang-ups.
+func (l *Line) awaitTurn(ctx context.Context, req *sip.Request) (done func(), err error) {
+	var due time.Time
+	if req.Method == sip.BYE || req.Method == sip.CANCEL {
+		due = time.Now().Add(hangUpYields)
+	}
+	if o, ok := ctx.Value(outgoingKey{}).(*outgoing); ok {
+		defer o.waitsForPace()()
+		if req.IsInvite() {
+			ctx, due = o.left, o.entered
+			sleep(ctx, time.Until(due.Add(l.wait.gap))) // a call that was entered just before may take longer to get here
+		}
+	}
+	return l.pace.await(ctx, due), ctx.Err()
 }
 
 func (a *agent) close() {

@@ -31,12 +31,13 @@ type refusal struct {
 	maybeFull bool
 }
 
-// Call waits for a free line, calls a number and returns how far the call got.
+// Call waits for a free line and for the pace, calls a number and returns how far
+// the call got. Calls are dialled in the order in which they were entered.
 // It tries even if the line is not Usable. If ctx ends, it hangs up and returns
 // the state reached (NoAnswer before a pick-up). An error is bilingual and
 // means that the gateway did not carry the call.
 func (l *Line) Call(ctx context.Context, to string, s Speech) (State, error) {
-	number := dialled(to)
+	entered, number := time.Now(), dialled(to)
 	if number == "" {
 		return WrongNumber, nil
 	}
@@ -56,7 +57,7 @@ func (l *Line) Call(ctx context.Context, to string, s Speech) (State, error) {
 	defer context.AfterFunc(l.ctx, cancel)()
 	for ctx.Err() == nil {
 		began := time.Now()
-		state, err := l.attempt(ctx, digits(l.cfg.Prefix)+number, s)
+		state, err := l.attempt(ctx, digits(l.cfg.Prefix)+number, entered, s)
 		refused, ok := errors.AsType[refusal](err)
 		switch {
 		case !ok:

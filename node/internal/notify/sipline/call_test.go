@@ -58,7 +58,7 @@ func TestHowACallEnds(t *testing.T) {
 func TestEveryKeyOfManyCallsArrivesThoughNoByeIsConfirmed(t *testing.T) {
 	t.Parallel()
 	g := gateway(t, pickUp(), pause(300), request("INFO", 1, keyOne), get(200), getBye)
-	l := start(t, Config{Gateway: g.Addr, Lines: 30})
+	l := start(t, Config{Gateway: g.Addr, Lines: 30}, unpaced)
 	var calls, firstRound sync.WaitGroup
 	var keys atomic.Int32
 	firstRound.Add(30)

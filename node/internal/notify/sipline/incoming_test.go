@@ -117,7 +117,7 @@ func TestBadPacketsCostOneLogLine(t *testing.T) {
 	core, logs := observer.New(zap.WarnLevel)
 	l := start(t, Config{Gateway: g.LocalAddr().String(), Lines: 200, Log: zap.New(core), OnCall: func(context.Context, string) Speech {
 		return Speech{Say: words(frameTime)}
-	}})
+	}}, unpaced)
 	whole := rawRequest("INVITE", g, 1000)
 	// The Via stays whole, so that every response comes back to this test.
 	for at := len(whole) - 1; at >= strings.Index(whole, "From:"); at-- {

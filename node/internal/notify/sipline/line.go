@@ -3,7 +3,8 @@
 //
 // It never bridges, transfers or redirects a call, and never logs a number, a
 // password or a packet. SIP messages go to the gateway's address and are taken
-// from there only, whatever their headers say.
+// from there only, whatever their headers say. At most 30 leave in any two
+// seconds, and no timeout may count the wait for that pace.
 package sipline
 
 import (
@@ -40,7 +41,9 @@ type timings struct {
 	talk     time.Duration // the longest call, from the pick-up
 	room     time.Duration // for a channel of a full trunk
 	hangUp   time.Duration // for the gateway to confirm the end of a call
-	probe    time.Duration // between OPTIONS requests
+	probe    time.Duration // between OPTIONS requests, during calls or a trouble
+	idle     time.Duration // for which any message from the gateway spares an idle line its OPTIONS
+	gap      time.Duration // between packets
 	register time.Duration // between registrations; short, as a restart loses them unnoticed
 	rest     time.Duration // after the gateway refused the login or several numbers
 }
@@ -49,11 +52,12 @@ func defaultTimings() timings {
 	return timings{
 		reply: 5 * time.Second, ring: 35 * time.Second, pause: 4 * time.Second, talk: 3 * time.Minute,
 		room: 2 * time.Minute, hangUp: time.Second, probe: 3 * time.Second, register: 9 * time.Second, rest: time.Minute,
+		idle: 10 * time.Second, gap: packetGap,
 	}
 }
 
-// closeGrace is how long Close waits for the gateway to confirm the hang-ups.
-const closeGrace = 700 * time.Millisecond
+// Close waits closeGrace for the gateway to confirm the hang-ups, and for the pace to let them out, but maxGrace at most.
+const closeGrace, maxGrace = 700 * time.Millisecond, 5 * time.Second
 
 // Line is a connection to a gateway. It is safe for concurrent use.
 type Line struct {
@@ -62,9 +66,10 @@ type Line struct {
 	slots  chan struct{} // holds one token for each Call that has a line
 	opened chan struct{} // closed after the first attempt to listen
 	trunk  trunk
+	pace   pace
 	noise  rate.Sometimes
 
-	ctx, grace       context.Context // end at Close, and closeGrace later
+	ctx, grace       context.Context // end at Close, and after its wait
 	stop, endGrace   context.CancelCauseFunc
 	working, reading sync.WaitGroup
 
@@ -81,10 +86,11 @@ func open(cfg Config, wait timings) *Line {
 	cfg.Log = cmp.Or(cfg.Log, zap.NewNop())
 	l := &Line{
 		cfg: cfg, wait: wait, slots: make(chan struct{}, max(cfg.Lines, 1)), opened: make(chan struct{}),
-		noise: rate.Sometimes{Interval: time.Minute}, trouble: ErrStarting, calls: map[string]*call{},
+		noise: rate.Sometimes{Interval: time.Minute}, trouble: ErrStarting, calls: map[string]*call{}, pace: pace{wake: make(chan struct{}, 1)},
 	}
 	l.ctx, l.stop = context.WithCancelCause(context.Background())
 	l.grace, l.endGrace = context.WithCancelCause(context.Background())
+	l.reading.Go(func() { l.pace.run(l.grace, wait.gap) })
 	l.working.Go(l.supervise)
 	return l
 }
@@ -112,14 +118,17 @@ func (l *Line) Condition() Condition {
 // Close hangs up every call and frees the port.
 func (l *Line) Close() error {
 	l.mu.Lock()
-	l.stop(errClosed) // under the lock, so that no call begins during the wait
+	l.stop(errClosed)           // under the lock, so that no call begins during the wait
+	packets := 2 * len(l.calls) // a call that rings takes a CANCEL and an ACK
 	l.mu.Unlock()
-	timer := time.AfterFunc(closeGrace, func() {
+	timer := time.AfterFunc(min(closeGrace+time.Duration(packets)*l.wait.gap, maxGrace), func() {
 		l.endGrace(errClosed)
 		l.closeSocket(errClosed) // which ends the wait for an ACK
 	})
 	defer timer.Stop()
 	l.working.Wait()
+	l.pace.await(l.grace, time.Now())() // until the outbox is empty
+	l.endGrace(errClosed)
 	l.closeSocket(errClosed)
 	l.reading.Wait()
 	return nil

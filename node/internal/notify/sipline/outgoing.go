@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/rand"
 	"regexp"
+	"sync/atomic"
 	"time"
 
 	"github.com/emiago/diago"
@@ -16,16 +17,46 @@ import (
 // only briefly.
 type outgoing struct {
 	*call
+	entered   time.Time          // when Call was
 	left      context.Context    // ends when the attempt returns
 	responses chan *sip.Response // closed when the INVITE is settled; sipgo passes on at most 11
+
+	queued atomic.Int32              // requests that wait for the pace
+	sent   atomic.Pointer[time.Time] // when the latest one left
 
 	response   *sip.Response // the latest that the attempt has seen
 	progressed bool          // a tone or an announcement is playing
 	rang       bool          // the telephone itself rang
 }
 
+// outgoingKey finds the call in the context of one of its requests.
+type outgoingKey struct{}
+
+func (o *outgoing) waitsForPace() (end func()) {
+	o.queued.Add(1)
+	return func() {
+		o.sent.Store(new(time.Now()))
+		o.queued.Add(-1)
+	}
+}
+
+// remaining returns what is left of the time that the gateway has for the latest request. The wait for the pace does not count.
+func (o *outgoing) remaining(limit time.Duration) time.Duration {
+	if o.queued.Load() > 0 {
+		return limit
+	}
+	return limit - time.Since(*o.sent.Load())
+}
+
+// awaitGateway sleeps for limit, and on until the gateway has had as long for the latest request.
+func (o *outgoing) awaitGateway(ctx context.Context, limit time.Duration) {
+	for rest := limit; rest > 0 && sleep(ctx, rest); {
+		rest = o.remaining(limit)
+	}
+}
+
 // attempt dials once.
-func (l *Line) attempt(ctx context.Context, number string, s Speech) (state State, err error) {
+func (l *Line) attempt(ctx context.Context, number string, entered time.Time, s Speech) (state State, err error) {
 	c, err := l.newCall(rand.Text(), false)
 	if err != nil {
 		return NoAnswer, err
@@ -33,11 +64,12 @@ func (l *Line) attempt(ctx context.Context, number string, s Speech) (state Stat
 	l.trunk.enter()
 	defer func() { l.trunk.leave(err == nil) }()
 	left, leave := context.WithCancel(context.Background())
+	o := &outgoing{call: c, entered: entered, left: left, responses: make(chan *sip.Response, 16)}
+	o.sent.Store(&entered)
 	defer func() {
 		leave()
-		sleep(c.ctx, l.wait.hangUp) // until the dialog has ended: the next INVITE must not overtake the BYE
+		o.awaitGateway(c.ctx, l.wait.hangUp) // until the dialog has ended: the next INVITE must not overtake the BYE
 	}()
-	o := &outgoing{call: c, left: left, responses: make(chan *sip.Response, 16)}
 	go o.run(number)
 	if o.ring(ctx, s) {
 		l.trunk.gotThrough()
@@ -59,7 +91,8 @@ func (l *Line) attempt(ctx context.Context, number string, s Speech) (state Stat
 
 // ring follows the responses, and reports whether somebody has picked up.
 func (o *outgoing) ring(ctx context.Context, s Speech) bool {
-	timeout := time.After(o.line.wait.reply)
+	limit := o.line.wait.reply
+	timeout := time.After(limit)
 	for {
 		select {
 		case res, more := <-o.responses:
@@ -67,7 +100,8 @@ func (o *outgoing) ring(ctx context.Context, s Speech) bool {
 				return o.answered.Load()
 			}
 			if o.response == nil {
-				timeout = time.After(o.line.wait.ring)
+				limit = o.line.wait.ring
+				timeout = time.After(limit)
 			}
 			o.response, o.rang = res, o.rang || res.StatusCode == sip.StatusRinging
 			if !o.progressed && res.IsProvisional() && res.StatusCode > sip.StatusTrying {
@@ -76,6 +110,10 @@ func (o *outgoing) ring(ctx context.Context, s Speech) bool {
 			}
 			continue
 		case <-timeout:
+			if rest := o.remaining(limit); rest > 0 {
+				timeout = time.After(rest)
+				continue
+			}
 		case <-ctx.Done():
 		case <-o.ctx.Done():
 		}
@@ -96,7 +134,10 @@ func (o *outgoing) run(number string) {
 	if d.ID != "" {
 		defer func() { _ = o.agent.DialogCacheClient().DialogDelete(o.ctx, d.ID) }() // diago keeps it if the BYE is lost
 		if !ended(&d.Dialog) {
-			_ = d.Hangup(o.line.grace)
+			ctx, stop := context.WithCancel(context.WithValue(o.line.grace, outgoingKey{}, o))
+			defer stop()
+			context.AfterFunc(d.Context(), stop) // the other end may hang up while the BYE waits
+			_ = d.Hangup(ctx)
 		}
 	}
 }
@@ -105,17 +146,17 @@ func (o *outgoing) run(number string) {
 func (o *outgoing) invite(d *diago.DialogClientSession) {
 	defer close(o.responses)
 	defer o.line.survive()
-	ctx, abandon := context.WithCancelCause(context.Background())
+	ctx, abandon := context.WithCancelCause(context.WithValue(context.Background(), outgoingKey{}, o))
 	defer abandon(nil)
-	settled, stop := context.WithCancel(o.line.grace)
+	settled, stop := context.WithCancel(context.WithValue(o.line.grace, outgoingKey{}, o))
 	defer stop()
 	defer context.AfterFunc(o.left, func() {
-		sleep(settled, o.line.wait.reply) // for the gateway to confirm the CANCEL
+		o.awaitGateway(settled, o.line.wait.reply) // for the gateway to confirm the CANCEL
 		abandon(sipgo.WaitAnswerForceCancelErr)
 	})()
 	cfg := o.line.cfg
 	options := diago.InviteClientOptions{
-		Username: cmp.Or(cfg.Login, cfg.Number), Password: cfg.Password, OnResponse: o.follow(d.InviteRequest),
+		Username: cmp.Or(cfg.Login, cfg.Number), Password: cfg.Password, OnResponse: o.follow(settled, d.InviteRequest),
 		Headers: []sip.Header{new(sip.CallIDHeader(o.id)), &sip.CSeqHeader{SeqNo: 1, MethodName: sip.INVITE}},
 	}
 	options.WithCaller("", cmp.Or(cfg.ownNumber(), o.agent.ua.Name()), o.agent.target.Host)
@@ -135,7 +176,7 @@ func (o *outgoing) invite(d *diago.DialogClientSession) {
 
 // follow passes the responses on, and cancels a call that still rings when the attempt is over. sipgo's own CANCEL would leave
 // a call open whose answer crosses it (RFC 3261 §9.1).
-func (o *outgoing) follow(invite *sip.Request) func(*sip.Response) error {
+func (o *outgoing) follow(settled context.Context, invite *sip.Request) func(*sip.Response) error {
 	var disarm func() bool
 	var description []byte
 	return func(res *sip.Response) error {
@@ -152,7 +193,7 @@ func (o *outgoing) follow(invite *sip.Request) func(*sip.Response) error {
 				sip.CopyHeaders(name, invite, cancel)
 			}
 			cancel.AppendHeader(&sip.CSeqHeader{SeqNo: invite.CSeq().SeqNo, MethodName: sip.CANCEL})
-			disarm = context.AfterFunc(o.left, func() { _, _ = o.agent.client.Do(o.line.grace, cancel) })
+			disarm = context.AfterFunc(o.left, func() { _, _ = o.agent.client.Do(settled, cancel) })
 		case !res.IsProvisional() && disarm != nil:
 			disarm()
 			disarm = nil

@@ -41,8 +41,11 @@ func start(t *testing.T, cfg Config, changes ...func(*timings)) *Line {
 }
 
 func watchful(w *timings) {
-	w.reply, w.probe, w.register = 2*time.Second, 100*time.Millisecond, 300*time.Millisecond
+	w.reply, w.probe, w.register, w.idle = 2*time.Second, 100*time.Millisecond, 300*time.Millisecond, 400*time.Millisecond
 }
+
+// unpaced is for tests of more packets than the pace lets out in their time.
+func unpaced(w *timings) { w.gap = 0 }
 
 func expectCall(t *testing.T, l *Line, s Speech, want State) {
 	t.Helper()

@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	"github.com/emiago/diago/media"
 	"github.com/emiago/sipgo/sip"
@@ -22,7 +23,7 @@ type socket struct {
 	*net.UDPConn
 	line          *Line
 	gateway, self netip.AddrPort
-	heard         atomic.Uint64 // messages from the gateway
+	heard         atomic.Pointer[time.Time] // when the latest message came from the gateway
 	ready         func()
 }
 
@@ -108,10 +109,10 @@ func (l *Line) closeSocket(why error) {
 	}
 }
 
-// WriteTo sends to the gateway only. A failed write counts as a lost packet.
-func (s *socket) WriteTo(packet []byte, to net.Addr) (int, error) {
-	_, _ = s.WriteToUDPAddrPort(packet, netip.AddrPortFrom(s.gateway.Addr(), to.(*net.UDPAddr).AddrPort().Port()))
-	return len(packet), nil
+// WriteTo sends to the gateway only, at the line's pace. Every SIP packet passes here.
+func (s *socket) WriteTo(data []byte, to net.Addr) (int, error) {
+	s.line.pace.send(packet{s, netip.AddrPortFrom(s.gateway.Addr(), to.(*net.UDPAddr).AddrPort().Port()), string(data)})
+	return len(data), nil
 }
 
 func (s *socket) ReadFrom(packet []byte) (int, net.Addr, error) {
@@ -130,7 +131,7 @@ func (s *socket) ReadFrom(packet []byte) (int, net.Addr, error) {
 				s.line.logDropped("malformed")
 				continue
 			}
-			s.heard.Add(1)
+			s.heard.Store(new(time.Now()))
 			if !s.intercept(msg, from) {
 				return n, from, nil
 			}

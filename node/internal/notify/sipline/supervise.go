@@ -2,7 +2,6 @@ package sipline
 
 import (
 	"cmp"
-	"context"
 	"crypto/rand"
 	"errors"
 	"strconv"
@@ -27,6 +26,8 @@ func (l *Line) supervise() {
 		}
 		if err == nil {
 			opened()
+		}
+		if err == nil && (!alive || l.needsProbe(a)) {
 			err = l.probe(a)
 		}
 		alive = err == nil
@@ -58,12 +59,16 @@ func (l *Line) setTrouble(err error) {
 	}
 }
 
+// needsProbe spares a gateway that has just been heard, as in a registration, unless calls depend on it.
+func (l *Line) needsProbe(a *agent) bool {
+	heard := a.socket.heard.Load()
+	return heard == nil || time.Since(*heard) >= l.wait.idle || l.trunk.condition().Calls > 0
+}
+
 // probe sends OPTIONS. If nothing at all comes from the gateway, it ends every call.
 func (l *Line) probe(a *agent) error {
 	heard := a.socket.heard.Load()
-	ctx, cancel := context.WithTimeout(l.ctx, l.wait.reply)
-	defer cancel()
-	_, _ = a.client.Do(ctx, sip.NewRequest(sip.OPTIONS, a.target))
+	_, _ = a.client.Do(l.ctx, sip.NewRequest(sip.OPTIONS, a.target))
 	if a.socket.heard.Load() != heard || l.ctx.Err() != nil {
 		return nil
 	}
@@ -116,8 +121,6 @@ func (r *registration) renew(l *Line, a *agent) error {
 
 // send returns the status of the gateway's response, or 0.
 func (r *registration) send(l *Line, a *agent) int {
-	ctx, cancel := context.WithTimeout(l.ctx, l.wait.reply)
-	defer cancel()
 	self, user := a.socket.self, a.ua.Name()
 	req := sip.NewRequest(sip.REGISTER, a.target)
 	req.AppendHeader(&sip.ToHeader{Address: sip.Uri{User: user, Host: a.target.Host}})
@@ -126,9 +129,9 @@ func (r *registration) send(l *Line, a *agent) int {
 	req.AppendHeader(&sip.CSeqHeader{SeqNo: r.seq + 1, MethodName: sip.REGISTER})
 	req.AppendHeader(sip.NewHeader("Expires", strconv.Itoa(r.seconds)))
 	r.seq += 2
-	res, _ := a.client.Do(ctx, req)
+	res, _ := a.client.Do(l.ctx, req)
 	if res != nil && isChallenge(res.StatusCode) && l.cfg.Password != "" {
-		res, _ = a.client.DoDigestAuth(ctx, req, res, sipgo.DigestAuth{Username: cmp.Or(l.cfg.Login, l.cfg.Number), Password: l.cfg.Password})
+		res, _ = a.client.DoDigestAuth(l.ctx, req, res, sipgo.DigestAuth{Username: cmp.Or(l.cfg.Login, l.cfg.Number), Password: l.cfg.Password})
 	}
 	if res == nil {
 		return 0

@@ -7,8 +7,8 @@ var ErrStarting = alerts.Mistakef("电话线路正在连接语音网关，请稍
 
 var (
 	errClosed = alerts.Mistakef("电话线路已关闭，请稍后再试", "the line is closed; try again later")
-	errSilent = alerts.Mistakef("语音网关没有回应：请检查它的电源、网线和 carriers.sip.gateway",
-		"the gateway does not answer: check its power, its cable and carriers.sip.gateway")
+	errSilent = alerts.Mistakef("语音网关没有回应：请检查它的电源、网线和 carriers.sip.gateway，并把本站的地址加入网关的白名单，否则网关可能封禁本站",
+		"the gateway does not answer: check its power, its cable and carriers.sip.gateway, and put this station's address on its allow list, or it may block the station")
 	errNoRoute = alerts.Mistakef("找不到语音网关：请检查本站的网络和 carriers.sip.gateway",
 		"the gateway cannot be found: check this station's network and carriers.sip.gateway")
 	errLogin = alerts.Mistakef("语音网关不接受账号或密码：请检查 carriers.sip 的 login 和 secret",
