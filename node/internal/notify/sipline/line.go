@@ -86,11 +86,12 @@ func open(cfg Config, wait timings) *Line {
 	cfg.Log = cmp.Or(cfg.Log, zap.NewNop())
 	l := &Line{
 		cfg: cfg, wait: wait, slots: make(chan struct{}, max(cfg.Lines, 1)), opened: make(chan struct{}),
-		noise: rate.Sometimes{Interval: time.Minute}, trouble: ErrStarting, calls: map[string]*call{}, pace: pace{wake: make(chan struct{}, 1)},
+		noise: rate.Sometimes{Interval: time.Minute}, trouble: ErrStarting, calls: map[string]*call{},
 	}
 	l.ctx, l.stop = context.WithCancelCause(context.Background())
 	l.grace, l.endGrace = context.WithCancelCause(context.Background())
-	l.reading.Go(func() { l.pace.run(l.grace, wait.gap) })
+	l.pace = pace{ctx: l.grace, wake: make(chan struct{}, 1)}
+	l.reading.Go(func() { l.pace.run(wait.gap) })
 	l.working.Go(l.supervise)
 	return l
 }

@@ -22,6 +22,7 @@ const (
 // pace sends every SIP packet of a line. A new request waits until the outbox is empty and then leaves at once, so that no
 // transaction's timer runs during the wait, and what the gateway waits for goes first.
 type pace struct {
+	ctx  context.Context // nothing is sent or waited for after its end
 	wake chan struct{}
 
 	mu     sync.Mutex
@@ -41,9 +42,8 @@ type turn struct {
 	begin, done chan struct{}
 }
 
-// run sends until ctx ends.
-func (p *pace) run(ctx context.Context, gap time.Duration) {
-	for ctx.Err() == nil {
+func (p *pace) run(gap time.Duration) {
+	for p.ctx.Err() == nil {
 		p.mu.Lock()
 		switch {
 		case len(p.outbox) > 0:
@@ -51,7 +51,7 @@ func (p *pace) run(ctx context.Context, gap time.Duration) {
 			p.outbox = p.outbox[1:]
 			p.mu.Unlock()
 			_, _ = next.from.WriteToUDPAddrPort([]byte(next.data), next.to) // as a lost packet
-			sleep(ctx, gap)
+			sleep(p.ctx, gap)
 		case len(p.turns) > 0:
 			next := p.turns[0]
 			p.turns = p.turns[1:]
@@ -62,7 +62,7 @@ func (p *pace) run(ctx context.Context, gap time.Duration) {
 			p.mu.Unlock()
 			select {
 			case <-p.wake:
-			case <-ctx.Done():
+			case <-p.ctx.Done():
 			}
 		}
 	}
@@ -89,6 +89,7 @@ func (p *pace) await(ctx context.Context, due time.Time) (done func()) {
 	p.mu.Unlock()
 	select {
 	case <-t.begin:
+	case <-p.ctx.Done():
 	case <-ctx.Done():
 	}
 	return func() { close(t.done) }
