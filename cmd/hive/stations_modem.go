@@ -25,6 +25,7 @@ type stationsTestModemCmd struct {
 	jsonFlag
 	Station string `arg:"" help:"The station that has the modem: its id, its name, or township and name."`
 	Phone   string `required:"" help:"The number of the mobile phone in your hand." placeholder:"NUMBER"`
+	Line    bool   `help:"Make a test call by the station's telephone line instead."`
 }
 
 func (stationsTestModemCmd) Help() string {
@@ -41,7 +42,11 @@ func (c stationsTestModemCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	path, progress := "/v1/stations/"+string(station)+"/modem/test", to.out
+	device, name := "modem", alerts.Text{Zh: "短信模块", En: "modem"}
+	if c.Line {
+		device, name = "line", alerts.Text{Zh: "电话线路", En: "line"}
+	}
+	path, progress := "/v1/stations/"+string(station)+"/"+device+"/test", to.out
 	if c.JSON {
 		progress = to.err
 	}
@@ -61,7 +66,7 @@ func (c stationsTestModemCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	if slices.ContainsFunc(test.Steps, func(s api.ModemStep) bool { return s.State == api.StepFailed || s.State == api.StepSkipped }) {
-		return alerts.Mistakef("短信模块没有通过全部测试，请按上面的提示处理后再测", "the modem did not pass every step; follow the advice above, and test again")
+		return alerts.Mistakef("%v没有通过全部测试，请按上面的提示处理后再测", "the %v did not pass every step; follow the advice above, and test again", name)
 	}
 	return nil
 }

@@ -75,7 +75,8 @@ async function setUpLine(page) {
   await click('试打电话');
   await dialog.getByLabel('您手边的手机号').fill('13800138000');
   await click('开始测试');
-  await dialog.getByText('全部通过').waitFor();
+  await dialog.getByText('有不确定的项目').waitFor();
+  await dialog.getByText('应答检测').waitFor(); // this gateway answers as soon as it has dialled
   await shot(page, 'line-test');
   await page.keyboard.press('Escape');
   assert.match(await post.innerText(), /电话线路\s*正常\s*可同时打\s*30 个电话\s*今天还能打\s*300 个电话/);

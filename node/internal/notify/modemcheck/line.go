@@ -3,6 +3,7 @@ package modemcheck
 import (
 	"context"
 	"sync/atomic"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/node/internal/notify/sipline"
@@ -10,6 +11,10 @@ import (
 )
 
 const lineTopic = "line-test"
+
+// letRing is how long the admin is asked not to pick up. An analogue (FXO) port without answer supervision reports an answer
+// once it has dialled, or when it hears ring-back music. Its SIP messages are those of a real answer; only their time differs.
+const letRing = 15 * time.Second
 
 // The steps of a line's test.
 const (
@@ -25,7 +30,9 @@ var lineStepNames = []stepName{
 }
 
 var (
-	pickUpNow = alerts.Text{Zh: "手机正在响铃，请接听。", En: "The phone is ringing. Pick up."}
+	pickUpLate    = alerts.Text{Zh: "请先让手机响 15 秒，再接听。", En: "Let the phone ring for 15 seconds, then pick up."}
+	answeredEarly = alerts.Text{Zh: "拨号后不到 15 秒，网关就报告已接听。如果是您接早了，请重测，让手机响 15 秒再接。如果那时您还没接，没人接的电话也会被记为已听完：请技术人员打开网关模拟外线（FXO）的应答检测（反极性检测），并请运营商为这条线路开通反极信号。",
+		En: "The gateway reported an answer within 15 seconds. If you picked up that early, test again and let it ring. If not, calls that nobody takes will count as heard: have a technician switch on answer supervision (polarity reversal) for the gateway's analogue (FXO) ports, and ask the telephone company for polarity reversal on the line."}
 	pressOne  = alerts.Text{Zh: "听到说话后请按 1。听不到声音就不要按，直接挂断。", En: "Press 1 when you hear the voice. If you hear nothing, hang up without a key."}
 	phoneBusy = alerts.Text{Zh: "手机占线或拒接了。请挂掉别的电话，关掉陌生号码拦截，再试一次。",
 		En: "The phone was busy or rejected the call. End other calls, switch off its blocking of strangers, and test again."}
@@ -59,22 +66,32 @@ func (t *Tester) JustCalled(from string) bool {
 
 func (r run) line(ctx context.Context, dial TestCall) {
 	var current atomic.Int64
-	// A gateway need not report ringing, so reaching a step passes all before it.
+	// A gateway need not report ringing, so reaching a step passes all that were open before it.
 	reach := func(s step, state string, text alerts.Text) {
-		s = max(s, step(current.Load()))
+		open := step(current.Load())
+		s = max(s, open)
 		current.Store(int64(s))
-		for before := range s {
+		for before := open; before < s; before++ {
 			r.note(before, passed, alerts.Text{})
 		}
 		r.note(s, state, text)
 	}
-	reach(lineGateway, running, alerts.Text{})
+	reach(lineGateway, running, pickUpLate)
+	dialled := time.Now()
 	result, err := dial(ctx, r.number, func(s sipline.State) {
 		if s == sipline.Ringing {
-			reach(linePickedUp, running, pickUpNow)
-		} else {
-			reach(lineKey, running, pressOne)
+			reach(linePickedUp, running, pickUpLate)
+			return
 		}
+		if time.Since(dialled) < letRing {
+			verdict := failed
+			if step(current.Load()) == linePickedUp { // it reported ringing first, as a good gateway does for a hasty admin
+				verdict = unsure
+			}
+			reach(linePickedUp, verdict, answeredEarly)
+			current.Store(int64(lineKey))
+		}
+		reach(lineKey, running, pressOne)
 	})
 	switch {
 	case err != nil:

@@ -141,7 +141,7 @@ export const enHealth = {
   'line.record': 'Record the phrases',
   'line.test': 'Test call',
   'line.title': 'Test call by the line at {name}',
-  'line.lead': 'The station calls your phone. Pick up, and press 1 when you hear the voice. The call is outside the day’s budget, and gives way to a real alarm. The number is not stored.',
+  'line.lead': 'The station calls your phone. Let it ring for 15 seconds, pick up, and press 1 when you hear the voice. The call is outside the day’s budget, and gives way to a real alarm. The number is not stored.',
   'modem.test': 'Test the modem',
   'modem.title': 'Test the modem at {name}',
   'modem.lead': 'The modem texts your phone, calls it, and waits for you to ring back. This takes about a minute, and gives way to a real alarm. The number is not stored.',
