@@ -58,7 +58,7 @@ func TestHowACallEnds(t *testing.T) {
 func TestEveryKeyOfManyCallsArrivesThoughNoByeIsConfirmed(t *testing.T) {
 	t.Parallel()
 	g := gateway(t, pickUp(), pause(300), request("INFO", 1, keyOne), get(200), getBye)
-	l := start(t, Config{Gateway: g.Addr, Lines: 30})
+	l := start(t, Config{Gateway: g.Addr, Lines: 30}, unpaced)
 	var calls, firstRound sync.WaitGroup
 	var keys atomic.Int32
 	firstRound.Add(30)
@@ -216,8 +216,8 @@ func TestOnlyDigitsAreDialled(t *testing.T) {
 		"+86 138-0000-0001": mobile, "+861012345678": "01012345678", "+85212345678": "0085212345678", "801": "801",
 		"": "", "+": "", "1@host2": "", "1\r\nTo: 2": "", "*21*1#": "",
 	} {
-		if got := digits(number); got != want {
-			t.Errorf("digits(%q) = %q, want %q", number, got, want)
+		if got := dialled(number); got != want {
+			t.Errorf("dialled(%q) = %q, want %q", number, got, want)
 		}
 	}
 }
