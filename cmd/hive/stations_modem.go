@@ -25,7 +25,6 @@ type stationsTestModemCmd struct {
 	jsonFlag
 	Station string `arg:"" help:"The station that has the modem: its id, its name, or township and name."`
 	Phone   string `required:"" help:"The number of the mobile phone in your hand." placeholder:"NUMBER"`
-	Line    bool   `help:"Make a test call by the station's telephone line instead."`
 }
 
 func (stationsTestModemCmd) Help() string {
@@ -42,11 +41,7 @@ func (c stationsTestModemCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	device, name := "modem", alerts.Text{Zh: "短信模块", En: "modem"}
-	if c.Line {
-		device, name = "line", alerts.Text{Zh: "电话线路", En: "line"}
-	}
-	path, progress := "/v1/stations/"+string(station)+"/"+device+"/test", to.out
+	path, progress := "/v1/stations/"+string(station)+"/modem/test", to.out
 	if c.JSON {
 		progress = to.err
 	}
@@ -66,7 +61,7 @@ func (c stationsTestModemCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	if slices.ContainsFunc(test.Steps, func(s api.ModemStep) bool { return s.State == api.StepFailed || s.State == api.StepSkipped }) {
-		return alerts.Mistakef("%v没有通过全部测试，请按上面的提示处理后再测", "the %v did not pass every step; follow the advice above, and test again", name)
+		return alerts.Mistakef("短信模块没有通过全部测试，请按上面的提示处理后再测", "the modem did not pass every step; follow the advice above, and test again")
 	}
 	return nil
 }

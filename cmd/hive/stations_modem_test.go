@@ -47,8 +47,4 @@ func testDemosModem(t *testing.T, url string) {
 		t.Errorf("%v\n%s", err, out.String())
 	}
 	speaks("no")
-	_, err := hive(t, "stations", "test-modem", "hancun-post", "--line", "--phone", number, "--url", url, "--as", "admin-yu")
-	if err == nil || !strings.Contains(err.Error(), "no telephone line") {
-		t.Errorf("a test call without a line: %v", err)
-	}
 }

@@ -43,12 +43,13 @@ type alarm struct {
 // summoned is a person who has not answered, and whose number this station may hold.
 type summoned struct {
 	alerts.Summons
-	who    alerts.Listener
-	metres float64
-	wanted bool // although others are coming
-	first  bool // fills a gap of the run card
-	nth    int  // in his wave, from 0
-	owed   int  // the first wave that was meant for him, if he is called by name
+	who     alerts.Listener
+	metres  float64
+	wanted  bool // although others are coming
+	first   bool // fills a gap of the run card
+	overall int  // among all who are summoned, from 0
+	nth     int  // in his wave, from 0
+	owed    int  // the first wave that was meant for him, if he is called by name
 }
 
 func (s summoned) forRunCard() bool { return s.ByName && s.first }
@@ -193,7 +194,7 @@ func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 	count, kept := map[alerts.Summons]int{}, []summoned(nil)
 	for _, s := range a.summoned {
 		wave := alerts.Summons{Wave: s.Wave, Event: s.Event}
-		if s.nth = count[wave]; s.nth < maxPerWave {
+		if s.overall, s.nth = len(kept), count[wave]; s.nth < maxPerWave {
 			count[wave], kept = s.nth+1, append(kept, s)
 		}
 	}

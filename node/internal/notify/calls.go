@@ -32,7 +32,11 @@ var errSpeechless = errors.New("the recordings cannot be read")
 
 func (n *Notifier) callByLine(ctx context.Context, s *sending) (sipline.State, error) {
 	defer n.lineTester.GiveWay()()
+	if s.after != nil {
+		<-s.after
+	}
 	speech := s.speech(ctx)
+	close(s.dialled)
 	if len(speech.Say) == 0 {
 		return sipline.NoAnswer, errSpeechless
 	}

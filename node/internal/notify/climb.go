@@ -127,7 +127,8 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	step, held := w.step(), ""
 	failed := c.ladders[k].took(step, s.Summons) != nil // it has its place, and the desk knows
 	beyond := !failed && c.taken[place] >= most
-	price := c.costOf(s, beyond)
+	first := s.overall < most && !c.ladders[k].hadOne(step) // calling again does not set back who still waits for his first
+	price := c.costOf(s, beyond, first)
 	switch {
 	case c.hasLocked(k, step, s.Summons), c.sentElsewhere(c.alarm.Incident, s, step):
 		return true
@@ -168,12 +169,12 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 }
 
 // costOf returns what a summons counts against. Support and the run card are never extra.
-func (c *climb) costOf(s summoned, beyond bool) cost {
+func (c *climb) costOf(s summoned, beyond, first bool) cost {
 	price := cost{use: forTask, incident: c.alarm.ID, source: c.alarm.payerFor(s.Summons), further: beyond}
 	if c.alarm.AlarmOpen() || s.Support {
 		price.use = forAlarm
 	}
-	price.extra = c.alarm.callsAgain(s) || beyond && !s.Support && !s.forRunCard()
+	price.extra = c.alarm.callsAgain(s) && !first || beyond && !s.Support && !s.forRunCard()
 	return price
 }
 

@@ -96,11 +96,13 @@ func (o outcome) again() bool { return o.failed != nil && !errors.Is(o.failed, n
 // sending is a message under way.
 type sending struct {
 	*owed
-	way      *way
-	cancel   context.CancelCauseFunc
-	stopped  error
-	pickedUp bool
-	answered bool // by a key: it is left to end by itself
+	way    *way
+	cancel context.CancelCauseFunc
+	// after and dialled keep the calls of a line in their order, since its pace makes them wait for each other.
+	after, dialled chan struct{}
+	stopped        error
+	pickedUp       bool
+	answered       bool // by a key: it is left to end by itself
 }
 
 func (s *sending) hangUp(why error) {
@@ -283,7 +285,8 @@ func (n *Notifier) startLocked(w *way, o *owed) {
 		o.begin()
 	}
 	ctx, cancel := context.WithCancelCause(n.ctx)
-	s := &sending{owed: o, way: w, cancel: cancel}
+	s := &sending{owed: o, way: w, cancel: cancel, after: w.dialled, dialled: make(chan struct{})}
+	w.dialled = s.dialled
 	n.sending = append(n.sending, s)
 	n.running.Go(func() {
 		defer cancel(nil)

@@ -143,6 +143,17 @@ func TestFurtherPeopleTakeTurnsWithAWarningsRepeats(t *testing.T) {
 	})
 }
 
+func TestCallingAgainSetsBackNobodyWhoWaitsForHisFirstCall(t *testing.T) {
+	withALine(t, 1, "", func(p *post, _ *gateway) {
+		n, ids := p.warnAll("red", 1), append(p.volunteers(2), "vol-gao")
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(dialled)
+		n.send().wait(35 * time.Second)
+		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, To: ids})
+		p.hears(100*time.Second, "aaawW")
+	})
+}
+
 func TestBeyondTheFirstThirtyTheIncidentsOwnVillageIsCalledFirst(t *testing.T) {
 	withALine(t, 31, "", func(p *post, _ *gateway) {
 		var nearer []api.PersonChange

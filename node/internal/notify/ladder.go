@@ -83,6 +83,9 @@ func (l *ladder) took(way string, s alerts.Summons) *step {
 	return l.Steps[way]
 }
 
+// hadOne reports whether a way has sent its latest summons. l may be nil.
+func (l *ladder) hadOne(way string) bool { return l != nil && l.Steps[way] != nil && l.Steps[way].Sent }
+
 // hasLocked reports whether a summons has gone out by a way, or is under way. One that has failed is owed again.
 func (n *Notifier) hasLocked(k ladderKey, way string, s alerts.Summons) bool {
 	st := n.ladders[k].took(way, s)

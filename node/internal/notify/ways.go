@@ -39,7 +39,8 @@ type way struct {
 
 	queue       []*owed
 	retries     map[owedKey]retry
-	repeatsTurn bool // an alarm's further people have had theirs
+	dialled     chan struct{} // of the latest message
+	repeatsTurn bool          // an alarm's further people have had theirs
 	fault       atomic.Pointer[error]
 	failedAt    time.Time
 	limitedAt   time.Time // when it last took a message of a limited source
