@@ -66,7 +66,7 @@ func (n *night) checkDrops() {
 	}
 	outranks := func(c *alarmCall, dropped *lineCall) bool {
 		other := summonses[dropped]
-		return !n.alarms[c.about].again[c.wave] && (other == nil || !other.first || other.again || c.confirmed && !other.confirmed)
+		return !c.again && (other == nil || !other.first || other.again || c.confirmed && !other.confirmed)
 	}
 	for _, c := range n.watch.dropped {
 		together := slices.DeleteFunc(slices.Clone(n.watch.dropped), func(o *lineCall) bool { return !o.dropped.Equal(c.dropped) })

@@ -17,8 +17,7 @@ import (
 
 // The pace of a line, and what a call takes of it.
 const (
-	pacePackets   = 30
-	paceWindow    = 2 * time.Second
+	packetTakes   = 2 * time.Second / 30
 	dialPackets   = 3
 	hangUpPackets = 2
 )
@@ -145,13 +144,13 @@ type pacedGateway struct {
 
 	mu      sync.Mutex
 	gone    chan struct{} // closed while the gateway is down
-	packets []time.Time   // the latest pacePackets, sent or booked
+	booked  time.Time     // when the last packet that waits has left
 	calls   int
 	changes []lineCall
 }
 
 func newPacedGateway(lines int, react func(lineCall) reaction) *pacedGateway {
-	return &pacedGateway{react: react, slots: make(chan struct{}, lines), gone: make(chan struct{}), packets: make([]time.Time, pacePackets)}
+	return &pacedGateway{react: react, slots: make(chan struct{}, lines), gone: make(chan struct{})}
 }
 
 func (g *pacedGateway) Close() error { return nil }
@@ -182,11 +181,8 @@ func (g *pacedGateway) powerOn() {
 // send returns when the pace has let out some packets.
 func (g *pacedGateway) send(packets int) {
 	g.mu.Lock()
-	at := time.Now()
-	for range packets {
-		at = later(at, g.packets[0].Add(paceWindow))
-		g.packets = append(g.packets[1:], at)
-	}
+	at := later(time.Now(), g.booked).Add(time.Duration(packets) * packetTakes)
+	g.booked = at
 	g.mu.Unlock()
 	time.Sleep(time.Until(at))
 }

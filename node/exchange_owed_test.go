@@ -28,7 +28,7 @@ const (
 	// slack is what the station may take to notice something. It looks at who is near an alarm every five seconds.
 	slack = 7 * time.Second
 	// clearingTakes is what the pace needs to hang up firstCalls calls and to dial as many.
-	clearingTakes = firstCalls * (hangUpPackets + dialPackets) * paceWindow / pacePackets
+	clearingTakes = firstCalls * (hangUpPackets + dialPackets) * packetTakes
 	// restAfterCall is the longest pause that a call, however it went, may cause before the next one to that person.
 	restAfterCall = 90 * time.Second
 )
@@ -56,7 +56,7 @@ type alarmCall struct {
 	wave      int
 	confirmed bool
 	first     bool // among its wave's firstCalls
-	again     bool // the desk has asked for it, or he has had a call before
+	again     bool // he has had one before, and the run card does not need him
 }
 
 // lineWatch is what has been seen of the line and the modem.
@@ -164,7 +164,8 @@ func (n *night) noteSummons(c *lineCall) {
 	a := n.alarms[c.about]
 	call := &alarmCall{lineCall: c, wave: a.waveOf[n.people[c.to]], confirmed: !a.Unconfirmed()}
 	call.first = count(a.calls, func(o *alarmCall) bool { return o.wave == call.wave && o.whole() }) < firstCalls
-	call.again = a.again[call.wave] || slices.ContainsFunc(a.calls, func(o *alarmCall) bool { return o.to == c.to && o.whole() })
+	had := slices.ContainsFunc(a.calls, func(o *alarmCall) bool { return o.to == c.to && o.whole() })
+	call.again = had && (a.again[call.wave] || n.people[c.to].role != alerts.Officer)
 	a.calls, n.watch.summonses = append(a.calls, call), append(n.watch.summonses, call)
 }
 
