@@ -1,6 +1,8 @@
 package notify
 
 import (
+	"slices"
+
 	"errors"
 
 	"hivemesh/alerts"
@@ -18,10 +20,7 @@ func (n *Notifier) newModemRooms() {
 	n.operator = operatortexts.New(n.cfg.Dir, n.cfg.Peer.Now, n.cfg.Monitor)
 	tests := modemcheck.Config{
 		Self: n.bell.Self.Station, Peer: n.cfg.Peer, Trusted: n.bell.Trusted,
-		IsLifeline: func(number string) bool {
-			contact, _ := n.bell.People.ByNumber(number)
-			return contact.Lifeline() != ""
-		},
+		IsLifeline: func(number string) bool { return slices.ContainsFunc(n.peopleAt(number), isLifeline) },
 	}
 	n.tester, n.lineTester = modemcheck.New(tests), modemcheck.NewForLine(tests)
 }

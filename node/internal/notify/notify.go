@@ -56,9 +56,8 @@ type Config struct {
 
 	// OpenModem opens the device of Settings.SMS; nil: it is a serial line.
 	OpenModem func(device string) (io.ReadWriteCloser, error)
-	// OnCall and OnText take what comes to the station's number and answers no summons, as lifeline.Line does.
-	OnCall func(ctx context.Context, number string, returned bool) string
-	OnText func(context.Context, lifeline.Text) (reply string, err error)
+	// PassOn takes what comes to the station's number and is no answer, as lifeline.Line.Take does.
+	PassOn func(context.Context, lifeline.Message) (heard string, err error)
 	// Phrases returns the recordings that the loudspeaker plays for an alarm; nil: it plays tones.
 	Phrases func(category string, place alerts.Place) [][]byte
 	// Voice says what the line's calls say.

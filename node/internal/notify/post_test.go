@@ -84,12 +84,11 @@ func (p *post) start() error {
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
 		OpenLine:  p.gateway.open, Voice: p.gateway, Warnings: p.warnings,
-		OnText: func(context.Context, lifeline.Text) (string, error) { return "", nil },
-		OnCall: func(_ context.Context, number string, returned bool) string {
-			if !returned {
-				p.rings <- number
+		PassOn: func(_ context.Context, m lifeline.Message) (string, error) {
+			if m.Way == api.ByCall {
+				p.rings <- m.Number
 			}
-			return ""
+			return "", nil
 		},
 	})
 	p.presence.SetNotifier(p.notifier)

@@ -4,83 +4,161 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"regexp"
 	"slices"
+	"sync/atomic"
+	"time"
 
-	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/notify/lifeline"
 	"hivemesh/node/internal/notify/phrases"
 	"hivemesh/node/internal/notify/sipline"
-	"hivemesh/node/internal/notify/warning"
-	"hivemesh/node/sheet"
+	"hivemesh/node/notifiers/modem"
+	"hivemesh/node/textfile"
 )
 
-func (n *Notifier) warnedAt(from string) []warning.Try {
-	number := sheet.PlainPhone(from)
-	return n.cfg.Warnings.TriedAt(func(who alerts.PersonID) bool { return number != "" && n.numberOf(who) == number })
+// Every text and call is read in three steps: who is this and what was he asked (callerAt), is it the answer, and if it is
+// anything else, which desk gets it (passOn). Of what a known person says, only thanks for the station's own message are dropped.
+
+const (
+	// returnedWithin is how long after the station's own call a ring from that number is taken to return it.
+	returnedWithin = 15 * time.Minute
+	// keyWithin is how long a ring that returns a question is kept from the desk, while its caller listens.
+	keyWithin = 45 * time.Second
+)
+
+// onText takes a text to the station's number. After an error the text stays on the SIM card.
+func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
+	if n.operator.Take(t.From, t.Body) {
+		return nil
+	}
+	s := n.callerAt(t.From)
+	r := readReply(t.Body, s.names()...)
+	var taken bool
+	var err error
+	switch toWarning := s.toWarning(r); {
+	case toWarning != unsaid:
+		taken, err = n.answerWarnings(ctx, s, r, toWarning == yes)
+		r.more = r.more || r.goes == no // a warning has not asked that
+	case s.answersSummons(r):
+		taken, err = n.answerSummons(ctx, s.number, r, t.Stored)
+	case s.saysNothing(r):
+		n.cfg.Monitor.Dropped(api.BySMS, "plain_reply")
+		n.askBack(s.number, notRecorded)
+		return nil
+	}
+	if err != nil || taken && !r.more {
+		return err
+	}
+	heard, err := n.passOn(ctx, s, api.BySMS, textfile.Clean(t.Body))
+	switch {
+	case heard != "":
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		n.textLocked(t.From, heard)
+	case err == nil && !taken:
+		n.askBack(s.number, passedOn)
+	}
+	return err
 }
 
-var (
-	// A text with more words than these is an answer, and may be news too.
-	onlyAnswers = regexp.MustCompile(`^(已?收到了?)?([我人]?不在(村[里子上]?|家)?)?$`)
-	saysAway    = regexp.MustCompile(`^(已?收到了?)?[我人]?(不在家?$|不在村)`)
-	saysGotIt   = regexp.MustCompile(`^(好的?)?[我已]?收到`)
-	// These are an alarm's answers too.
-	saysYes = regexp.MustCompile(`(?i)^回?(1|好的?|知道了?|明白了?|ok)$`)
-	saysNo  = regexp.MustCompile(`^回?2$`)
-)
-
-// onWarningText takes a text for the answer to the warnings that its writer was sent. It reports whether the text is nothing else.
-func (n *Notifier) onWarningText(ctx context.Context, from, body string) (taken bool, err error) {
-	number, words := sheet.PlainPhone(from), bare(body)
-	n.mu.Lock()
-	noAlarm := len(n.openFor(number, nil)) == 0
-	n.mu.Unlock()
-	away := saysAway.MatchString(words) || noAlarm && saysNo.MatchString(words)
-	here := saysGotIt.MatchString(words) || noAlarm && saysYes.MatchString(words)
-	if !away && !here {
-		return false, nil
-	}
-	tried := n.warnedAt(from)
-	for _, t := range tried {
+// answerWarnings records an answer by text. taken is false if a warning has refused it.
+func (n *Notifier) answerWarnings(ctx context.Context, s caller, r reply, here bool) (taken bool, _ error) {
+	taken = true
+	for _, q := range s.warned {
 		var refused *api.Problem
-		if err := n.answerWarning(ctx, t, !away, api.BySMS); err != nil && !errors.As(err, &refused) {
+		if err := n.answerWarning(ctx, q.Try, here, api.BySMS); errors.As(err, &refused) {
+			taken = false
+		} else if err != nil {
 			return false, err
 		}
 	}
-	return len(tried) > 0 && (isPlainReply(body) || onlyAnswers.MatchString(words)), nil
+	if taken && max(r.digit, r.goes) != unsaid { // he may have meant an alarm
+		n.askBack(s.number, tookForWarning)
+	}
+	return taken, nil
 }
 
-// onLineCall takes a call to the line as onCall does. Somebody whom the station has called hears his message, and can answer it.
-func (n *Notifier) onLineCall(ctx context.Context, from string) (s sipline.Speech) {
-	forHelp := n.cfg.OnCall(ctx, from, n.returnsCall(from) || n.lineTester.JustCalled(from)) != ""
-	if k, wave := n.calledAbout(from); k != (ladderKey{}) {
-		s = n.speechFor(k, wave, func() {})
+// onCall takes a call to the modem, which takes no key from a caller. It returns what to say.
+func (n *Notifier) onCall(ctx context.Context, from string) string {
+	s := n.callerAt(from)
+	say := n.passOnRing(ctx, s)
+	if say == "" && (s.justCalled || len(s.warned) > 0) {
+		return callReturned
 	}
-	if tried := n.warnedAt(from); len(tried) > 0 && s.OnKey == nil { // an open alarm goes first
-		s = n.warningSpeech(tried[0], func() {})
-	}
-	if forHelp {
-		s.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), s.Say)
-	}
-	return s
+	return say
 }
 
-// calledAbout returns the ladder that a caller most likely means, or the zero key: an open one before one that is over, one that he
-// has not answered before the others, and then the latest.
-func (n *Notifier) calledAbout(from string) (_ ladderKey, wave int) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	called := slices.DeleteFunc(n.calledLocked(from), func(l *ladder) bool { return isPlace(l.Person) })
-	if len(called) == 0 {
-		return ladderKey{}, 0
+// onLineCall takes a call to the line; ctx ends with the call. Somebody whom the station has asked hears the question again.
+// If he owes the answer and gives it, the desk is spared his call.
+func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.Speech) {
+	s := n.callerAt(from)
+	var answered atomic.Bool
+	onKey := func() { answered.Store(true) }
+	if s.called != (ladderKey{}) {
+		speech = n.speechFor(s.called, s.calledWave, onKey)
 	}
-	unanswered := func(l *ladder) bool {
-		i, known := n.bell.View.Shown(l.Incident)
-		return known && i.MergeTarget(n.bell.View.Shown).Answers[l.Person].Event.IsZero()
+	awaited := s.awaited && speech.OnKey != nil
+	if len(s.warned) > 0 && !awaited && (speech.OnKey == nil || s.warned[0].Awaited) {
+		speech, awaited = n.warningSpeech(s.warned[0].Try, onKey), s.warned[0].Awaited
 	}
-	l := slices.MinFunc(called, func(a, b *ladder) int {
-		return cmp.Or(trueFirst(a.OverAt.IsZero(), b.OverAt.IsZero()), trueFirst(unanswered(a), unanswered(b)), b.CalledAt.Compare(a.CalledAt))
-	})
-	return l.ladderKey, l.step(api.ByCall).wave
+	switch {
+	case n.lineTester.JustCalled(from) && !slices.ContainsFunc(s.people, isLifeline):
+		n.cfg.Monitor.Dropped(api.ByCall, "returned")
+	case awaited:
+		n.line.running.Go(func() {
+			select {
+			case <-ctx.Done():
+			case <-n.line.ctx.Done():
+			case <-time.After(keyWithin):
+			}
+			if !answered.Load() {
+				ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyWithin)
+				defer cancel()
+				n.passOnRing(ctx, s)
+			}
+		})
+	case n.passOnRing(ctx, s) != "":
+		speech.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), speech.Say)
+	}
+	return speech
+}
+
+// passOnRing is passOn for a call, which cannot be offered again.
+func (n *Notifier) passOnRing(ctx context.Context, s caller) (say string) {
+	say, err := n.passOn(ctx, s, api.ByCall, "")
+	if err != nil {
+		n.cfg.Monitor.Dropped(api.ByCall, "failed")
+	}
+	return say
+}
+
+// passOn brings a call or words to a desk: as a lifeline's call for help, else on the row of the sender's village in an open
+// warning, else as a missed call. It returns what a lifeline is told.
+func (n *Notifier) passOn(ctx context.Context, s caller, way, words string) (heard string, _ error) {
+	forHelp := slices.ContainsFunc(s.people, isLifeline)
+	onRows := len(s.people) > 0 && !forHelp && !s.sealed
+	if onRows {
+		for _, c := range s.people {
+			onRows = n.cfg.Warnings.KeepWords(ctx, c.ID, way, words) && onRows
+		}
+	}
+	if onRows {
+		return "", nil
+	}
+	returned := way == api.ByCall && s.justCalled
+	if returned && !forHelp && (s.calledOver || s.called == ladderKey{}) { // he returns the call about an end, or is the duty telephone
+		n.cfg.Monitor.Dropped(way, "returned")
+		return "", nil
+	}
+	m := lifeline.Message{Way: way, Number: s.number, Words: words, People: s.people}
+	if len(s.people) > 0 && !s.sealed {
+		m.Home = n.cfg.Warnings.HomeOf(s.people[0].ID)
+	}
+	switch about := cmp.Or(s.texted, s.called); {
+	case returned:
+		m.About = s.called.Incident
+	case way == api.BySMS && (s.sealed || len(s.warned) == 0 || s.summoned && !s.warningLast):
+		m.About, m.Person = about.Incident, about.Person
+	}
+	return n.cfg.PassOn(ctx, m)
 }

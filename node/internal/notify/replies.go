@@ -5,17 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/notify/bell"
-	"hivemesh/node/internal/notify/lifeline"
-	"hivemesh/node/notifiers/modem"
-	"hivemesh/node/sheet"
-	"hivemesh/node/textfile"
 )
 
 // Each ladder of one telephone has a code. "1" and "2" count while one incident is open for it, the code before them always:
@@ -23,13 +18,14 @@ import (
 
 const (
 	replyKey = "reply"
-	// notRecorded and passedOn begin the station's question to a text that it cannot take for an answer.
+	// These three begin the station's question to a text that it has not taken for the answer to an alarm.
 	notRecorded = "您的回复还没有记下。"
 	passedOn    = "短信已转给调度台。"
+	tookForWarning = "已记为对预警的答复。"
+
+	answerRefused = "您的回复没有记下，" + openPage
 	// maxReplies limits the station's replies for one ladder: the other side may be a machine that answers every text.
 	maxReplies = 4
-	// returnedWithin is how long after the station's own call a ring from that number is taken to return it.
-	returnedWithin = 15 * time.Minute
 )
 
 // laddersOf returns the ladders by which a number was texted or called, by code.
@@ -73,89 +69,42 @@ func (n *Notifier) openFor(number string, also *ladder) (out []*ladder) {
 	return out
 }
 
-// onText takes a text to the station's number. After an error the text stays on the SIM card.
-func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
-	if n.operator.Take(t.From, t.Body) {
-		return nil
-	}
-	if taken, err := n.onWarningText(ctx, t.From, t.Body); taken || err != nil {
-		return err
-	}
-	number := sheet.PlainPhone(t.From)
-	latest := n.latestSummons(number)
-	_, _, answers := readReply(t.Body)
-	switch {
-	case answers && latest != ladderKey{}:
-		return n.onAnswer(ctx, t)
-	case isPlainReply(t.Body):
-		n.cfg.Monitor.Dropped(api.BySMS, "plain_reply")
-		n.askBack(number, notRecorded)
-		return nil
-	}
-	reply, err := n.cfg.OnText(ctx, lifeline.Text{Number: t.From, Words: textfile.Clean(t.Body), Stray: answers, About: latest.Incident, Person: latest.Person})
-	switch {
-	case err != nil:
-		return err
-	case reply == "":
-		n.askBack(number, passedOn)
-	default:
-		n.mu.Lock()
-		defer n.mu.Unlock()
-		n.textLocked(t.From, reply)
-	}
-	return nil
-}
-
-// latestSummons returns the ladder by which a number was texted last, or the zero key.
-func (n *Notifier) latestSummons(number string) (latest ladderKey) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	var at time.Time
-	for _, l := range n.laddersOf(number) {
-		if sent := l.step(api.BySMS).At; number != "" && !sent.Before(at) {
-			latest, at = l.ladderKey, sent
-		}
-	}
-	return latest
-}
-
-// onAnswer takes a text that says whether its writer is going.
-func (n *Notifier) onAnswer(ctx context.Context, t modem.Text) error {
-	l, going := n.meantBy(t)
+// answerSummons takes a text that says whether its writer is going, or asks back which alarm he means. taken is false if the
+// answer was refused.
+func (n *Notifier) answerSummons(ctx context.Context, number string, r reply, stored bool) (taken bool, _ error) {
+	l := n.meantBy(number, r.code, stored)
 	if l == nil {
-		n.askBack(sheet.PlainPhone(t.From), notRecorded)
-		return nil
+		n.askBack(number, notRecorded)
+		return true, nil
 	}
-	reply, err := n.answer(ctx, l.ladderKey, going, api.BySMS)
+	reply, err := n.answer(ctx, l.ladderKey, max(r.digit, r.goes) == yes, api.BySMS)
 	if err != nil {
-		return err
+		return false, err
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if reply != "" {
 		n.replyLocked(l, l.Title+"："+reply)
 	}
-	return nil
+	return reply != answerRefused, nil
 }
 
-// meantBy returns the ladder that an answer means; nil: that is in doubt.
-func (n *Notifier) meantBy(t modem.Text) (_ *ladder, going bool) {
+// meantBy returns the ladder that an answer means; nil: that is in doubt. stored says that the text has waited on the SIM card.
+func (n *Notifier) meantBy(number string, code int, stored bool) *ladder {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	number := sheet.PlainPhone(t.From)
 	all, open := n.laddersOf(number), n.openFor(number, nil)
-	code, going, _ := readReply(t.Body)
 	switch k := slices.IndexFunc(all, func(l *ladder) bool { return l.Code == code }); {
 	case len(all) == 0:
-		return nil, false
+		return nil
 	case k >= 0:
-		return all[k], going
+		return all[k]
 	case len(open) == 0:
-		return all[len(all)-1], going
-	case code == 0 && len(open) == 1 && (!t.Stored || len(all) == 1): // an old text may have meant one that has ended
-		return open[0], going
+		return all[len(all)-1]
+	case code == 0 && len(open) == 1 && (!stored || len(all) == 1): // an old text may have meant one that has ended
+		return open[0]
 	}
-	return nil, false
+	return nil
 }
 
 // askBack tells somebody who is summoned what became of his text, and how to answer.
@@ -198,7 +147,7 @@ func (n *Notifier) answer(ctx context.Context, k ladderKey, going bool, way stri
 	var refused *api.Refusal
 	switch err := n.bell.Answer(ctx, who, i, going, way, key); {
 	case errors.Is(err, bell.ErrTooOften), errors.As(err, &denied), errors.As(err, &refused):
-		return "您的回复没有记下，" + openPage, nil
+		return answerRefused, nil
 	case err != nil:
 		n.log.Warn("answer by telephone not kept", zap.String("incident", string(k.Incident)), zap.Error(err))
 		return "", err
@@ -220,31 +169,4 @@ func (n *Notifier) onKey(ctx context.Context, k ladderKey, going bool) (reply st
 	n.mu.Unlock()
 	reply, _ = n.answer(ctx, k, going, api.ByCall) // a failure is logged, and he can still reply to the text
 	return reply
-}
-
-// onCall takes a call to the station's number. Somebody who returns the station's own call hears what that was about.
-func (n *Notifier) onCall(ctx context.Context, from string) string {
-	returned := n.returnsCall(from)
-	say := n.cfg.OnCall(ctx, from, returned)
-	if say == "" && returned {
-		return callReturned
-	}
-	return say
-}
-
-func (n *Notifier) returnsCall(from string) bool {
-	if len(n.warnedAt(from)) > 0 {
-		return true
-	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return slices.ContainsFunc(n.calledLocked(from), func(l *ladder) bool { return time.Since(l.CalledAt) < returnedWithin })
-}
-
-// calledLocked returns the ladders by which the station has called a caller.
-func (n *Notifier) calledLocked(from string) []*ladder {
-	number := sheet.PlainPhone(from)
-	return slices.DeleteFunc(n.sortedLaddersLocked(), func(l *ladder) bool {
-		return number == "" || l.CalledAt.IsZero() || n.numberOf(l.Person) != number
-	})
 }

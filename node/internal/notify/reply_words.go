@@ -2,44 +2,91 @@ package notify
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode"
 )
 
-// plainReply matches a text that only acknowledges or answers, such as 好的谢谢 or 1马上到. One other character makes it news:
-// 不好了 and 我不行了 are calls for help.
-var plainReply = regexp.MustCompile(`^回?(\d?[12])?(我?(好|行|嗯|哦|ok|收到|知道|明白|了解|可以|没问题|谢谢[你您]?|多谢|辛苦|去不了|不去|去|(马上|这就)[到去来]|在路上|到了|来了)[的了啦啊呀吧]?)+$`)
+// choice is one of the two answers that every question has.
+type choice int
 
-func isPlainReply(text string) bool { return plainReply.MatchString(strings.ToLower(bare(text))) }
+const (
+	unsaid choice = iota
+	yes
+	no
+)
 
-// bare returns a text without blanks and punctuation, and with plain digits.
-func bare(text string) string {
-	return strings.Map(func(r rune) rune {
-		switch {
-		case r >= '０' && r <= '９':
-			return r - '０' + '0'
-		case unicode.IsSpace(r), unicode.IsPunct(r):
-			return -1
-		}
-		return r
-	}, text)
+// reply is what a text says, whatever its writer was asked.
+type reply struct {
+	code   int    // of an alarm; 0: none
+	digit  choice // 1 or 2
+	goes   choice // 我去 or 去不了, which answer an alarm
+	here   choice // 收到 or 不在, which answer a warning
+	agrees bool   // it begins with 好的, 马上落实 or the like
+	more   bool   // it has other words too, or none at all
 }
 
-// readReply returns the code, 0 if there is none, and whether the writer is going.
-func readReply(text string) (code int, going, ok bool) {
-	text = strings.TrimPrefix(bare(text), "回")
-	words := strings.TrimLeft(text, "0123456789")
-	digits := strings.TrimSuffix(text, words)
-	said, known := map[string]byte{"我去": '1', "去": '1', "去不了": '2', "我去不了": '2', "不去": '2'}[words]
-	if digits == "" {
-		return 0, said == '1', known
+// The words that tell a desk nothing. One other character makes a clause news: 不好了 and 我不行了 are calls for help.
+const (
+	agreeing = `(?:我?(?:好|行|ok|知道|明白|了解|可以|没问题|(?:马上|立即|立刻|这就)去?(?:落实|安排|通知|传达|组织|转移|执行|办))[的了啦啊呀吧]?)`
+	polite   = `(?:，|` + agreeing + `|我?(?:嗯|哦|谢谢[你您]?|多谢|辛苦|(?:马上|这就)[到去来]|在路上|到了|来了)[的了啦啊呀吧]?)*`
+)
+
+var (
+	// answerClauses matches the whole clauses with which a text begins, as far as they are an answer or polite.
+	answerClauses = regexp.MustCompile(`^，*回?(?:(?P<code>\d{0,2})(?P<digit>[12]))?(?P<agrees>` + agreeing + `)?` + polite +
+		`(?P<here>(?:(?:我|[我本]村)?已?收到[了啦]?，)+)?` + polite +
+		`(?:(?:(?P<goes>我?去)|(?P<stays>我?(?:去不了|不去))|(?P<away>[我人]?不在(?:村[里子上]?|家)?))[的了啦啊呀吧]?)?` + polite + `(?:，|$)`)
+	// endsClause matches the answers that stand even if their writer goes on without a comma.
+	endsClause = regexp.MustCompile(`收到[了啦]?|不在村[里子上]?`)
+)
+
+// readReply reads a text. names are those with which its writer may sign: his own and his villages'.
+func readReply(text string, names ...string) reply {
+	for _, name := range names {
+		text = strings.ReplaceAll(text, name, "")
 	}
-	last := digits[len(digits)-1]
-	if len(digits) > 3 || last != '1' && last != '2' || words != "" && said != last {
-		return 0, false, false
+	text = endsClause.ReplaceAllString(strings.Map(plainRune, text), "$0，")
+	found := answerClauses.FindStringSubmatch(text)
+	if found == nil || strings.Trim(found[0], "，回") == "" {
+		return reply{more: true}
 	}
-	for _, d := range digits[:len(digits)-1] {
-		code = code*10 + int(d-'0')
+	part := func(name string) string { return found[answerClauses.SubexpIndex(name)] }
+	either := func(yesPart, noPart string) choice {
+		switch {
+		case part(noPart) != "":
+			return no
+		case part(yesPart) != "":
+			return yes
+		}
+		return unsaid
 	}
-	return code, last == '1', true
+	r := reply{
+		digit: map[string]choice{"1": yes, "2": no}[part("digit")], goes: either("goes", "stays"), here: either("here", "away"),
+		agrees: part("agrees") != "", more: found[0] != text,
+	}
+	r.code, _ = strconv.Atoi(part("code")) // 0 without one
+	if r.digit != unsaid && r.goes != unsaid && r.digit != r.goes {
+		return reply{more: true}
+	}
+	return r
+}
+
+// plainRune gives digits, letters and the ends of clauses one form, and drops blanks and other punctuation. A point or 、 ends
+// no clause: 1.5米 and 1、河堤 are no answers.
+func plainRune(r rune) rune {
+	switch {
+	case r >= '０' && r <= '９':
+		return r - '０' + '0'
+	case strings.ContainsRune("，,。！!；;~～\n", r):
+		return '，'
+	case unicode.IsSpace(r), unicode.IsPunct(r):
+		return -1
+	}
+	return unicode.ToLower(r)
+}
+
+// onlyPolite reports whether a text acknowledges a message and says nothing else.
+func (r reply) onlyPolite() bool {
+	return !r.more && max(r.digit, r.goes) == unsaid && r.here != no
 }

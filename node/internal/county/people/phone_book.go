@@ -1,6 +1,9 @@
 package people
 
 import (
+	"cmp"
+	"slices"
+	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -11,7 +14,6 @@ import (
 // addresses that have ended: an expulsion ends some without a new snapshot.
 type phoneBook struct {
 	of       map[alerts.PersonID]alerts.Contact // with plain numbers
-	byNumber map[string]alerts.PersonID         // of several with one number, one who may ring for help
 	byPush   map[alerts.Hash]pushOwner
 }
 
@@ -21,7 +23,7 @@ type pushOwner struct {
 }
 
 func (p *snapshot) newPhoneBook() *phoneBook {
-	b := &phoneBook{of: map[alerts.PersonID]alerts.Contact{}, byNumber: map[string]alerts.PersonID{}, byPush: map[alerts.Hash]pushOwner{}}
+	b := &phoneBook{of: map[alerts.PersonID]alerts.Contact{}, byPush: map[alerts.Hash]pushOwner{}}
 	for _, who := range p.all {
 		c := p.registers[who.Home].contact(who.ID)
 		if len(who.Roles) == 0 || c.Phone == "" && c.Bell == nil {
@@ -29,9 +31,6 @@ func (p *snapshot) newPhoneBook() *phoneBook {
 		}
 		c.Phone = sheet.PlainPhone(c.Phone)
 		b.of[c.ID] = c
-		if _, taken := b.byNumber[c.Phone]; c.Phone != "" && (!taken || c.Bell != nil && c.Bell.Lifeline != "") {
-			b.byNumber[c.Phone] = c.ID
-		}
 		if c.Bell != nil {
 			for _, a := range c.Bell.Push {
 				b.byPush[a.Hash] = pushOwner{c.ID, a}
@@ -44,13 +43,17 @@ func (p *snapshot) newPhoneBook() *phoneBook {
 // Number returns the telephone number of a person who has a role, or "".
 func (r *Registry) Number(id alerts.PersonID) string { return r.current.Load().phones().of[id].Phone }
 
-// ByNumber returns who has a telephone number, in any spelling.
-func (r *Registry) ByNumber(number string) (alerts.Contact, bool) {
-	b := r.current.Load().phones()
-	id, ok := b.byNumber[sheet.PlainPhone(number)]
-	c := b.of[id]
-	c.Bell = r.checkOf(r.current.Load()).live(id, c.Bell)
-	return c, ok
+// ByNumber returns all who may have a telephone number, in any spelling, by id. See MayBeSame.
+func (r *Registry) ByNumber(number string) (out []alerts.Contact) {
+	now, plain := r.current.Load(), sheet.PlainPhone(number)
+	for _, c := range now.phones().of {
+		if MayBeSame(c.Phone, plain) {
+			c.Bell = r.checkOf(now).live(c.ID, c.Bell)
+			out = append(out, c)
+		}
+	}
+	slices.SortFunc(out, func(a, b alerts.Contact) int { return cmp.Compare(a.ID, b.ID) })
+	return out
 }
 
 // ByPushAddress returns whose address has a hash. It has ended with its device, its source, or the person's last role.
@@ -81,3 +84,26 @@ func (r *Registry) Resting(at time.Time) func(alerts.PersonID) string {
 		return why
 	}
 }
+
+// MayBeSame reports whether two plain numbers may be one telephone's: they are equal, or one is a landline and the other its end
+// without the area code.
+func MayBeSame(a, b string) bool {
+	if len(a) < len(b) {
+		a, b = b, a
+	}
+	return a != "" && a == b || isLocal(b) && a[0] == '0' && strings.HasSuffix(a, b)
+}
+
+// InAreaOf completes a plain number that lacks its area code with that of a landline. 010 and 02x are the codes of big cities.
+func InAreaOf(landline, number string) string {
+	switch {
+	case !isLocal(number) || len(landline) < len("0316") || landline[0] != '0':
+		return number
+	case landline[1] <= '2':
+		return landline[:len("010")] + number
+	}
+	return landline[:len("0316")] + number
+}
+
+// isLocal reports whether a plain number is a landline's without its area code.
+func isLocal(number string) bool { return (len(number) == 7 || len(number) == 8) && number[0] >= '2' }

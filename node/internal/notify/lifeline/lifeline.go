@@ -5,6 +5,7 @@
 package lifeline
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -22,7 +23,6 @@ import (
 	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/internal/notify/bell"
-	"hivemesh/node/sheet"
 )
 
 const (
@@ -78,71 +78,67 @@ func New(b *bell.Bell, in intake.Intake, m *monitor.Monitor) *Line {
 	}
 }
 
-// Ring takes a call; number is empty if it was withheld. returned says that the station has just called that number. Ring
-// returns what to say to the caller, or "".
-func (l *Line) Ring(ctx context.Context, number string, returned bool) (say string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	contact, known := l.bell.People.ByNumber(number)
-	who := caller{number: sheet.PlainPhone(number), forHelp: contact.Lifeline() != ""}
-	var err error
-	switch open := l.openLocked(who); {
-	case open != nil && who.forHelp && open.MergeTarget(l.bell.View.Shown).Coming() == 0:
-		l.addLocked(ctx, open, api.ByCall, againNote) // it sounds at the desk; the same words are added only once
-	case open != nil:
-		l.monitor.Dropped(api.ByCall, "repeat")
-	case who.forHelp:
-		report := l.callForHelp(contact)
-		if returned {
-			report.Note += returnedNote
-		}
-		_, err = l.raiseLocked(ctx, who, report)
-	case returned:
-		l.monitor.Dropped(api.ByCall, "returned")
-	case known || l.admitsStranger(api.ByCall):
-		_, err = l.raiseLocked(ctx, who, l.missedCall(contact, who.number))
-	}
-	if err != nil {
-		l.monitor.Dropped(api.ByCall, "failed")
-	} else if who.forHelp {
-		return heard
-	}
-	return ""
-}
-
-// Text is a text that is neither the answer to a summons nor a plain reply.
-type Text struct {
-	Number, Words string
-	// Stray marks what reads as an answer, such as "1", although this station has sent that number no summons.
-	Stray bool
-	// About is the incident to which this station last summoned Person at that number; both may be empty.
+// Message is a call or a text that is no answer.
+type Message struct {
+	Way    string // api.ByCall or api.BySMS
+	Number string // in its plain spelling; empty if it was withheld
+	Words  string
+	People []alerts.Contact // all whom the number fits
+	Home   api.StationInfo  // where a missed call is shown; without a place, at this station
+	// About is the incident to which this station has just summoned Person at that number; both may be empty.
 	About  alerts.IncidentID
 	Person alerts.PersonID
 }
 
-// Text passes a text on to the desk, and returns the reply, or "". After an error it must be offered again.
-func (l *Line) Text(ctx context.Context, t Text) (reply string, err error) {
+// Take passes a message on to the desk, and returns what to tell a lifeline, or "". After an error a text must be offered again.
+// Lifelines with different numbers raise help each: nobody knows which of them it was.
+func (l *Line) Take(ctx context.Context, m Message) (say string, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	contact, known := l.bell.People.ByNumber(t.Number)
-	who := caller{number: sheet.PlainPhone(t.Number), forHelp: contact.Lifeline() != ""}
-	stranger := !known && t.About == ""
-	switch {
-	case who.forHelp:
-		return l.textForHelpLocked(ctx, who, contact, fmt.Sprintf(helpText, t.Words))
-	case t.Stray:
-		l.monitor.Dropped(api.BySMS, "plain_reply")
-	case stranger && !mobile.MatchString(who.number):
-		l.monitor.Dropped(api.BySMS, "service_number")
-	case !stranger || l.admitsStranger(api.BySMS):
-		return "", l.otherTextLocked(ctx, who, contact, t)
+	forHelp := l.ringForHelpLocked
+	if m.Way == api.BySMS {
+		forHelp = l.textForHelpLocked
 	}
-	return "", nil
+	raised := map[string]bool{}
+	for _, c := range m.People {
+		if c.Lifeline() != "" && !raised[c.Phone] {
+			said, failed := forHelp(ctx, caller{number: c.Phone, forHelp: true}, l.callForHelp(c, m), m)
+			say, err, raised[c.Phone] = cmp.Or(say, said), errors.Join(err, failed), true
+		}
+	}
+	who, stranger := caller{number: m.Number}, len(m.People) == 0
+	switch {
+	case len(raised) > 0:
+	case m.Way == api.BySMS && stranger && !mobile.MatchString(m.Number):
+		l.monitor.Dropped(m.Way, "service_number")
+	case m.Way == api.ByCall && l.openLocked(who) != nil:
+		l.monitor.Dropped(m.Way, "repeat")
+	case stranger && !l.admitsStranger(m.Way):
+	case m.Way == api.BySMS:
+		err = l.otherTextLocked(ctx, who, m)
+	default:
+		_, err = l.raiseLocked(ctx, who, l.missedCall(m))
+	}
+	return say, err
 }
 
-func (l *Line) textForHelpLocked(ctx context.Context, who caller, contact alerts.Contact, words string) (reply string, err error) {
+func (l *Line) ringForHelpLocked(ctx context.Context, who caller, report intake.Report, _ Message) (say string, err error) {
+	switch open := l.openLocked(who); {
+	case open == nil:
+		if _, err := l.raiseLocked(ctx, who, report); err != nil {
+			return "", err
+		}
+	case open.MergeTarget(l.bell.View.Shown).Coming() == 0:
+		l.addLocked(ctx, open, api.ByCall, againNote) // it sounds at the desk; the same words are added only once
+	default:
+		l.monitor.Dropped(api.ByCall, "repeat")
+	}
+	return heard, nil
+}
+
+func (l *Line) textForHelpLocked(ctx context.Context, who caller, report intake.Report, m Message) (reply string, err error) {
+	words := fmt.Sprintf(helpText, m.Words)
 	if i := l.openLocked(who); i == nil || !l.addLocked(ctx, i, api.BySMS, words) {
-		report := l.callForHelp(contact)
 		report.Note = words + " " + report.Note
 		raised, err := l.raiseLocked(ctx, who, report)
 		if err != nil {
@@ -160,13 +156,12 @@ func (l *Line) textForHelpLocked(ctx context.Context, who caller, contact alerts
 }
 
 // otherTextLocked adds the words as a note even to a new missed call: then they sound at the desk.
-func (l *Line) otherTextLocked(ctx context.Context, who caller, contact alerts.Contact, t Text) error {
-	words, sealed := l.wordsOf(ctx, t)
+func (l *Line) otherTextLocked(ctx context.Context, who caller, m Message) error {
+	words, sealed := l.wordsOf(ctx, m)
 	who.sealed = sealed
-	report := l.missedCall(contact, who.number)
+	report := l.missedCall(m)
 	i := l.openLocked(who)
 	if i == nil {
-		report.Note = textedNote
 		raised, err := l.raiseLocked(ctx, who, report)
 		if err != nil {
 			return err
@@ -176,24 +171,24 @@ func (l *Line) otherTextLocked(ctx context.Context, who caller, contact alerts.C
 	if i != nil && l.addLocked(ctx, i, api.BySMS, words) {
 		return nil
 	}
-	report.Note = words + " " + textedNote
+	report.Note = words + " " + report.Note
 	_, err := l.raiseLocked(ctx, who, report)
 	return err
 }
 
 // wordsOf returns what a missed call says of a text. Words about a sealed incident go into that one instead. If their writer may
 // not write there, the missed call must be sealed.
-func (l *Line) wordsOf(ctx context.Context, t Text) (words string, sealed bool) {
-	words = fmt.Sprintf(otherText, t.Words)
-	about, known := l.bell.View.Shown(t.About)
+func (l *Line) wordsOf(ctx context.Context, m Message) (words string, sealed bool) {
+	words = fmt.Sprintf(otherText, m.Words)
+	about, known := l.bell.View.Shown(m.About)
 	if !known {
 		return words, false
 	}
 	about = about.MergeTarget(l.bell.View.Shown)
 	sealed = l.bell.County.Rules().Sealed(about)
 	if sealed {
-		if _, err := l.bell.Door.Do(ctx, l.bell.Listener(t.Person).Subject, about.ID, "", nil, &alerts.Note{Words: words}); err == nil {
-			return fmt.Sprintf(sealedText, bell.Numbered(about), notesBy(t.Person, about)+1), false
+		if _, err := l.bell.Door.Do(ctx, l.bell.Listener(m.Person).Subject, about.ID, "", nil, &alerts.Note{Words: words}); err == nil {
+			return fmt.Sprintf(sealedText, bell.Numbered(about), notesBy(m.Person, about)+1), false
 		}
 	}
 	return words + summonedText + bell.Numbered(about), sealed

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -12,6 +13,9 @@ import (
 
 // maxChanges limits how often a person's answers or numbers for one warning are taken: each is in every station's memory.
 const maxChanges = 500
+
+// thankedWithin is how long after a warning's end a 收到 is taken to acknowledge that: one that ends at night is read in the morning.
+const thankedWithin = 12 * time.Hour
 
 // Answer records a person's own answer, or a desk's by hand. way is how an own answer came. Saying the same again changes nothing.
 func (r *Room) Answer(ctx context.Context, who alerts.Subject, id string, a api.WarningAnswerRequest, way string) (api.WarningView, error) {
@@ -81,29 +85,54 @@ func (r *Room) AnswerByPhone(ctx context.Context, who alerts.PersonID, id string
 	return err
 }
 
-// TriedAt returns the open warnings about which a telephone's people were texted or called: those that they have not answered, if
-// there are any.
-func (r *Room) TriedAt(telephone func(alerts.PersonID) bool) (out []Try) {
-	var rest []Try
-	for _, b := range r.current() {
+// Question is a warning about which somebody was texted or called.
+type Question struct {
+	Try
+	Open    bool      // it takes his answer
+	Awaited bool      // and has none yet
+	Heard   time.Time // by this station's clock, when he last got a text or picked up; zero: never
+	Names   []string  // his own and his villages', each before its short form
+}
+
+// Questions returns the warnings about which a person was texted or called, the gravest first, until thankedWithin after their end.
+func (r *Room) Questions(who alerts.PersonID) (out []Question) {
+	now := r.bell.Now()
+	for _, b := range r.all() {
+		if now.Sub(b.end()) > thankedWithin || !b.hasRung(who) && !b.texted[who] {
+			continue
+		}
 		one := r.rollOf(b)
-		for _, p := range one.plan.people {
-			if !b.hasRung(p.id) || !b.open(r.bell.Now()) || !telephone(p.id) {
-				continue
-			}
-			d, called := one.dutyOf(p.id)
-			t := Try{Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: p.id, ForTownship: len(d.own) == 0}
-			if called && d.answer == "" {
-				out = append(out, t)
-			} else if called {
-				rest = append(rest, t)
+		d, called := one.dutyOf(who)
+		q := Question{Try: Try{Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: who, ForTownship: len(d.own) == 0}}
+		q.Open = called && b.open(now) && b.hasRung(who)
+		q.Awaited = q.Open && d.answer == ""
+		for _, t := range slices.Concat(b.tries[tryKey{who, api.BySMS}], b.tries[tryKey{who, api.ByCall}]) {
+			if at := time.Now().Add(t.at.Sub(now)); (t.result == Sent || t.result == NoKey) && at.After(q.Heard) {
+				q.Heard = at
 			}
 		}
-	}
-	if len(out) == 0 {
-		return rest
+		for _, e := range d.own {
+			q.Names = append(q.Names, e.Name, one.plan.people[who].name)
+			if short := strings.TrimSuffix(e.Name, "村"); strings.Trim(short, "0123456789") != "" {
+				q.Names = append(q.Names, short)
+			}
+		}
+		out = append(out, q)
 	}
 	return out
+}
+
+// HomeOf returns the name and place of the village for which a person is responsible, else of his home. The place may be nil.
+func (r *Room) HomeOf(who alerts.PersonID) api.StationInfo {
+	p := r.county(planKeptFor)
+	if k := slices.IndexFunc(p.all, func(v *village) bool { return v.Place != nil && has(v.people, who) }); k >= 0 {
+		return api.StationInfo{Name: p.all[k].Name, Place: p.all[k].Place}
+	}
+	home := r.bell.Listener(who).Home
+	if k := slices.IndexFunc(p.listed, func(s alerts.ListedStation) bool { return s.ID == home }); k >= 0 {
+		return api.StationInfo{Name: p.listed[k].Name, Place: p.listed[k].Place}
+	}
+	return api.StationInfo{}
 }
 
 // hasRung reports whether a person may have had a text or call since everybody was asked.
