@@ -78,6 +78,8 @@ const (
 	FormatFacts = 16
 	// FormatKeptDescriptions has posts and centres keep descriptions after the end of their alarm.
 	FormatKeptDescriptions = 16
+	// FormatReplies introduced WarningReplied and WarningRead.
+	FormatReplies = 16
 
 	// FormatCurrent is the version that this program announces. Versions up to 15 are released, and nothing is added to them.
 	// What is new gets a constant of its own above, with this value. It never waits for FormatCurrent, which moves on.

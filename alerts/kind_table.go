@@ -208,6 +208,8 @@ var kindTable = []kindRow{
 	directoryKind(KindWarningAnswered, func() directoryBody { return new(WarningAnswered) }, traits{maker: fixedRule, format: FormatWarnings}),
 	directoryKind(KindWarningCounted, func() directoryBody { return new(WarningCounted) }, traits{maker: fixedRule, format: FormatWarnings}),
 	directoryKind(KindWarningTried, func() directoryBody { return new(WarningTried) }, traits{maker: onlyStations, format: FormatWarnings}),
+	directoryKind(KindWarningReplied, func() directoryBody { return new(WarningReplied) }, traits{maker: onlyStations, format: FormatReplies}),
+	directoryKind(KindWarningRead, func() directoryBody { return new(WarningRead) }, traits{maker: fixedRule, format: FormatReplies}),
 
 	// The description is needed wherever the alarm is heard; the caller's number only in the incident's own cell.
 	incidentKind(KindDescribed, func() incidentBody { return &Attached{AttachedKind: KindDescribed} }, traits{when: whileAlarmOpen, countywide: true, informational: true}),

@@ -140,6 +140,8 @@ const (
 	KindWarningAnswered Kind = "warning_answered"
 	KindWarningCounted  Kind = "warning_counted"
 	KindWarningTried    Kind = "warning_tried"
+	KindWarningReplied  Kind = "warning_replied"
+	KindWarningRead     Kind = "warning_read"
 
 	// What people wrote, erased on an order; erasure.go. In the home cell.
 	KindTextsErased Kind = "texts_erased"

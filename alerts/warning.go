@@ -78,6 +78,10 @@ func WarningOf(body Body) string {
 		return b.Warning
 	case *WarningTried:
 		return b.Warning
+	case *WarningReplied:
+		return b.Warning
+	case *WarningRead:
+		return b.Warning
 	}
 	return ""
 }
@@ -232,8 +236,52 @@ func (b *WarningTried) check(p *problems) {
 	}
 }
 
-// judgeWarning leaves decisions and answers by hand to desks, and takes no answer from a kiosk or a device. Which villages are
-// a person's is checked by the station that he uses.
+// WarningReplied is a text or call from somebody of a warned village that says more than an answer. Caller ID proves nothing, so
+// the station signs it.
+type WarningReplied struct {
+	Warning string   `cbor:"1,keyasint" json:"warning"`
+	Village string   `cbor:"2,keyasint" json:"village"`
+	Person  PersonID `cbor:"3,keyasint" json:"person"`
+	Way     string   `cbor:"4,keyasint" json:"way"`
+	Words   string   `cbor:"5,keyasint,omitempty" json:"words,omitempty" held:"posts"`
+}
+
+// Kind names the body's kind.
+func (*WarningReplied) Kind() Kind { return KindWarningReplied }
+
+func (b *WarningReplied) contents() contents         { return contents{words: []string{b.Words}} }
+func (*WarningReplied) owner() StationID             { return "" }
+func (*WarningReplied) change(*Directory, Line, Ref) {}
+
+func (b *WarningReplied) check(p *problems) {
+	p.warning(b.Warning)
+	p.required("village", b.Village, maxVillageID)
+	p.required("person", string(b.Person), maxID)
+	p.required("way", b.Way, maxID)
+	p.text("words", b.Words, maxWords)
+}
+
+// WarningRead says that a desk has read events of kind KindWarningReplied.
+type WarningRead struct {
+	Warning string `cbor:"1,keyasint" json:"warning"`
+	Replies []Hash `cbor:"2,keyasint,omitempty" json:"replies,omitempty"`
+	Awaited []Hash `cbor:"3,keyasint,omitempty" json:"awaited,omitempty"` // seen without their words: unread again when those arrive
+}
+
+// Kind names the body's kind.
+func (*WarningRead) Kind() Kind { return KindWarningRead }
+
+func (*WarningRead) contents() contents           { return contents{} }
+func (*WarningRead) owner() StationID             { return "" }
+func (*WarningRead) change(*Directory, Line, Ref) {}
+
+func (b *WarningRead) check(p *problems) {
+	p.warning(b.Warning)
+	p.bad(len(b.Replies)+len(b.Awaited) == 0, "it names no reply")
+}
+
+// judgeWarning leaves decisions, reading and answers by hand to desks, and takes no answer from a kiosk or a device. Which
+// villages are a person's is checked by the station that he uses.
 func (d *Directory) judgeWarning(e Event, by ActorContext) Verdict {
 	atDesk := by.Kind.Trusted() && hasAnyRole(by.Roles, dispatchRoles)
 	isPerson := !slices.Contains(by.Roles, KioskRole) && !e.Actor.Resident() && !e.Actor.IsInput()
@@ -243,6 +291,8 @@ func (d *Directory) judgeWarning(e Event, by ActorContext) Verdict {
 		allowed = atDesk || isPerson && slices.Contains(ownAnswers, b.Answer)
 	case *WarningCounted:
 		allowed = isPerson
+	case *WarningRead:
+		allowed = atDesk
 	case *WarningSet:
 		if atDesk {
 			return d.judgeVersion(b, e.Prev)

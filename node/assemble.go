@@ -150,6 +150,7 @@ func (n *Node) newBells(env Environment) {
 	})
 	n.warnings = warning.New(warning.Config{
 		Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, DutyNumber: n.cfg.Notifiers.DutyNumber, LineLacks: n.phrases.LacksForWarning, Log: n.log,
+		Texts: n.attachments,
 	})
 	n.pusher = push.New(push.Config{
 		Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,

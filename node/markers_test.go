@@ -116,6 +116,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 
 	// A warning's words are public.
 	"warning_set": "warning", "warning_answered": "warning answer way", "warning_counted": "warning village", "warning_tried": "warning",
+	"warning_replied": "warning village way", "warning_read": "warning",
 }
 
 func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {

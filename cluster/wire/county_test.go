@@ -68,6 +68,8 @@ func countyKinds(t *testing.T) map[string]alerts.Event {
 		}},
 		"warning_answered": &alerts.WarningAnswered{Warning: warning, Version: 1, Villages: []string{"a"}, Answer: "got_it", Way: "call", Told: []string{"b"}},
 		"warning_counted":  &alerts.WarningCounted{Warning: warning, Village: "a", ToMove: 3, Moved: 2, NeedHelp: 1, Order: 1_800_000_000_000},
+		"warning_replied":  &alerts.WarningReplied{Warning: warning, Village: "v", Person: "p", Way: "sms", Words: "河堤漏水"},
+		"warning_read":     &alerts.WarningRead{Warning: warning, Replies: []alerts.Hash{{1}}, Awaited: []alerts.Hash{{2}}},
 		"warning_tried":    &alerts.WarningTried{Warning: warning, Round: 2, Tries: []alerts.WarningTry{{Person: "p", Way: "line", Number: 1, Result: "busy"}}},
 		"map_set": &alerts.MapSet{
 			SHA256: alerts.Hash{1}, Pieces: alerts.Hash{2}, Bytes: 1 << 20, Title: "永清县", Credit: "© OpenStreetMap contributors", Datum: alerts.WGS84,

@@ -209,6 +209,7 @@ var (
 		alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindStationsSet, alerts.KindListWordsSet, alerts.KindCardsSigned,
 		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped, alerts.KindMaintenanceAsked,
 		alerts.KindWarningSet, alerts.KindWarningAnswered, alerts.KindWarningCounted, alerts.KindWarningTried,
+		alerts.KindWarningReplied, alerts.KindWarningRead,
 		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindSectorGiven, alerts.KindWayGiven, alerts.KindStruckOut,
 	}
 	// testedApart need streets, a review group or a bulletin, which this county has not. Packages alerts and node test who learns what.

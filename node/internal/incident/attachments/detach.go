@@ -15,7 +15,8 @@ func (a *Store) Detach(e *alerts.Event) (added []Taken, err error) {
 	if e.Kind == alerts.KindDeskTaken {
 		format = alerts.FormatShiftTexts
 	}
-	if saysNothingPrivate(e) || alerts.InDirectory(e.Kind) && e.Kind != alerts.KindDeskTaken || len(a.county.OlderStations(format)) > 0 {
+	stays := saysNothingPrivate(e) || alerts.InDirectory(e.Kind) && e.Kind != alerts.KindDeskTaken || len(a.county.OlderStations(format)) > 0
+	if stays && e.Kind != alerts.KindWarningReplied {
 		return nil, nil
 	}
 	category := a.categoryOf(e)
@@ -64,6 +65,9 @@ func (a *Store) TextsInside(category string, e alerts.Event) int {
 }
 
 func (a *Store) categoryOf(e *alerts.Event) string {
+	if e.Kind == alerts.KindWarningReplied {
+		return replyCategory
+	}
 	if b, ok := e.Body.(*alerts.Raised); ok {
 		return b.Category
 	}

@@ -138,6 +138,9 @@ func (a *Store) SweepEvicted() {
 }
 
 func (a *Store) unneeded(h alerts.Hash, w *storedAttachment) bool {
+	if isReply(w) {
+		return a.replyUnneeded(h, w)
+	}
 	if w.Incident == alerts.DirectoryID {
 		ref, named := a.refOf(w.Incident, h)
 		return named && a.shiftExpired(h, ref) || !named && time.Since(w.since) > orphanTTL

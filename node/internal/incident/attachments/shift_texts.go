@@ -2,6 +2,7 @@ package attachments
 
 import (
 	"context"
+	"maps"
 
 	"hivemesh/alerts"
 )
@@ -21,6 +22,7 @@ func (a *Store) ShiftsChanged() {
 		}
 	}
 	a.mu.Lock()
+	maps.Copy(refs, a.replies)
 	a.refs[alerts.DirectoryID] = refs
 	a.mu.Unlock()
 	a.claimEarly(nil, refs)
@@ -35,14 +37,14 @@ func (a *Store) ShiftsChanged() {
 func (a *Store) Desks() map[alerts.StationID]alerts.Desk {
 	desks := a.county.RecordedDesks()
 	for post, desk := range desks {
-		desk.Words = a.shiftWords(desk.Words)
+		desk.Words = a.DirectoryWords(desk.Words)
 		desks[post] = desk
 	}
 	return desks
 }
 
-// shiftWords returns what was said of a shift; in the record, that is a reference.
-func (a *Store) shiftWords(words string) string {
+// DirectoryWords returns what was said of a shift, or in reply to a warning; in the record, that is a reference.
+func (a *Store) DirectoryWords(words string) string {
 	return alerts.FillTexts(words, func(h alerts.Hash) *alerts.Attachment {
 		ref, named := a.refOf(alerts.DirectoryID, h)
 		switch found := a.Find(h); {

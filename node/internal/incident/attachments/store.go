@@ -67,6 +67,7 @@ type Store struct {
 	of       map[alerts.IncidentID]map[alerts.Hash]*storedAttachment // the same, by incident
 	refs     map[alerts.IncidentID]map[alerts.Hash]attachmentRef     // what the events that are shown here name
 	progress map[alerts.IncidentID]*progress                         // of long incidents
+	replies  map[alerts.Hash]attachmentRef                           // the part of the directory's refs that KeepReplies gave; nil before that
 
 	residence residence // stored, of and refs lack most closed incidents
 
@@ -212,7 +213,7 @@ func (a *Store) read(in alerts.IncidentID, h alerts.Hash) *alerts.Attachment {
 // dropIfObsolete deletes a text that this station held only until a post had it.
 func (a *Store) dropIfObsolete(in alerts.IncidentID, h alerts.Hash) {
 	i, known := a.view.Shown(in)
-	if w := a.storedIn(in, h); known && w != nil && a.obsolete(i, h, w) {
+	if w := a.storedIn(in, h); w != nil && (known && a.obsolete(i, h, w) || isReply(w) && a.replyUnneeded(h, w)) {
 		a.remove(h)
 	}
 }

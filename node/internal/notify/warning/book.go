@@ -123,6 +123,8 @@ type book struct {
 	texted   map[alerts.PersonID]bool
 	spent    map[sender]int          // tries of this round
 	facts    map[alerts.PersonID]int // events by their maker
+	replies  []*alerts.Event         // the oldest first
+	read     map[replyKey]bool
 }
 
 type answerKey struct {
@@ -177,7 +179,7 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
 		tries: map[tryKey][]try{}, earlier: map[tryKey]bool{}, texted: map[alerts.PersonID]bool{}, spent: map[sender]int{},
 		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{},
-		misled: map[string]bool{}, versions: foldVersions(ev),
+		misled: map[string]bool{}, read: map[replyKey]bool{}, versions: foldVersions(ev),
 	}
 	if b.WarningSet == nil {
 		return nil
@@ -201,6 +203,10 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 			if had, ok := b.numbers[body.Village]; !ok || body.Order >= had.Order {
 				b.numbers[body.Village] = counted{body, e.Actor, provisional[e]}
 			}
+		case *alerts.WarningReplied:
+			b.replies = append(b.replies, e)
+		case *alerts.WarningRead:
+			b.takeRead(body)
 		case *alerts.WarningTried:
 			for _, t := range body.Tries {
 				if mayTry(e.Station, t.Person) {

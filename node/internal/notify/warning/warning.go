@@ -17,6 +17,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/incident/attachments"
 	"hivemesh/node/internal/incident/presence"
 	"hivemesh/node/internal/incident/readlog"
 	"hivemesh/node/internal/notify/bell"
@@ -42,6 +43,7 @@ type Config struct {
 	Bell       *bell.Bell
 	Presence   *presence.Tracker
 	Reads      *readlog.Log
+	Texts      *attachments.Store
 	DutyNumber string // of the police post; may be empty
 	// LineLacks returns why the lines cannot say a warning, or nil.
 	LineLacks func(alerts.WarningTerms) error
@@ -64,6 +66,9 @@ type Room struct {
 	deciding sync.Mutex // each version is made from the one before
 	caller   caller
 	told     string // the versions of which pages were told; for Tick only
+
+	naming sync.Mutex
+	named  *alerts.Hash // the digest of the replies of which Texts was told
 }
 
 // New returns a room that tries nobody before Tick.
@@ -83,6 +88,7 @@ func (r *Room) Tick(ways Ways) {
 		r.told = versions
 		r.bell.View.QueueChange(api.Change{Warnings: true})
 	}
+	r.nameReplies()
 	r.caller.tick(current, ways)
 }
 

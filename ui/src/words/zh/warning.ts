@@ -65,4 +65,6 @@ export const zhWarning = {
   'past.warning_answered': '回应预警',
   'past.warning_counted': '上报转移人数',
   'past.warning_tried': '预警叫应',
+  'past.warning_replied': '预警中村里来话',
+  'past.warning_read': '读村里来话',
 };

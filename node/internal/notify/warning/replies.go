@@ -1,0 +1,111 @@
+package warning
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.uber.org/zap"
+
+	"hivemesh/alerts"
+	"hivemesh/node/api"
+)
+
+// A reply is a text or call from a warned village that says more than an answer. Its event says who, when and on which row; its
+// words lie beside the record. Whatever becomes of the warning, it stands unread until a desk has read it.
+
+// maxReplies is how many texts, and how many calls, of one person a warning keeps: each is in every station's memory.
+const maxReplies = 20
+
+// replyKey names a reply as a desk saw it: with its words, or before they had arrived.
+type replyKey struct {
+	event   alerts.Hash
+	awaited bool
+}
+
+func (b *book) takeRead(read *alerts.WarningRead) {
+	for _, id := range read.Replies {
+		b.read[replyKey{id, false}], b.read[replyKey{id, true}] = true, true
+	}
+	for _, id := range read.Awaited {
+		b.read[replyKey{id, true}] = true
+	}
+}
+
+func replyOf(e *alerts.Event) *alerts.WarningReplied { return e.Body.(*alerts.WarningReplied) }
+
+// KeepWords puts a person's text or call on his village's row of an open warning. way is api.BySMS or api.ByCall. If it returns
+// false, the caller must bring them to a desk in another way.
+func (r *Room) KeepWords(ctx context.Context, who alerts.PersonID, way, text string) (kept bool) {
+	b, village := r.rowFor(who, text)
+	if b == nil || b.repliesBy(who, way) >= maxReplies || !r.bell.County.Understands(alerts.FormatReplies) || !r.reachesADesk() {
+		return false
+	}
+	body := &alerts.WarningReplied{Warning: b.Warning, Village: village, Person: who, Way: way, Words: fmt.Sprintf("%.1500s", text)}
+	made, err := r.bell.Door.GovernAfter(ctx, alerts.Subject{}, "", body)
+	if err != nil {
+		r.cfg.Log.Warn("reply to a warning not kept on its roll", zap.String("warning", b.Warning), zap.Error(err))
+	}
+	return err == nil && made.Kept.Safe()
+}
+
+func (b *book) repliesBy(who alerts.PersonID, way string) (n int) {
+	for _, e := range b.replies {
+		if reply := replyOf(e); reply.Person == who && reply.Way == way {
+			n++
+		}
+	}
+	return n
+}
+
+func (r *Room) reachesADesk() bool {
+	return r.bell.Self.Kind.Trusted() || slices.ContainsFunc(r.bell.County.Stations(), func(s api.StationInfo) bool { return s.Alive && r.bell.Trusted(s.ID) })
+}
+
+// rowFor returns the open warning and the village under which a person's words belong, or nil. Among his villages, one that the
+// words name comes first. Among warnings, a real one comes before a drill, and then the gravest.
+func (r *Room) rowFor(who alerts.PersonID, text string) (found *book, village string) {
+	person, known := r.bell.People.Person(who)
+	var best []int
+	for _, b := range r.current() {
+		if !known || !b.open(r.bell.Now()) {
+			continue
+		}
+		one := r.rollOf(b)
+		home := one.plan.around[r.bell.County.CurrentHome(person.Home)]
+		for _, e := range one.entries {
+			own := has(e.people, who)
+			ofTownship := has(one.plan.townships[e.Township], who) && (e.needsTownship() || b.hasRung(who))
+			if !own && !ofTownship && e.village != home {
+				continue
+			}
+			var rank []int
+			for _, holds := range []bool{own, strings.Contains(text, e.Name), !b.Terms.Drill, ofTownship && e.needsTownship(), e.village == home} {
+				rank = append(rank, trueFirst(holds, false))
+			}
+			if found == nil || slices.Compare(rank, best) < 0 {
+				found, village, best = b, e.id, rank
+			}
+		}
+	}
+	return found, village
+}
+
+// nameReplies tells the store of texts which replies there are, if that has changed.
+func (r *Room) nameReplies() {
+	r.naming.Lock()
+	defer r.naming.Unlock()
+	var all []*alerts.Event
+	var digest alerts.Hash
+	for _, b := range r.all() {
+		all = append(all, b.replies...)
+	}
+	for _, e := range all {
+		digest = xor(digest, e.ID)
+	}
+	if r.named == nil || *r.named != digest {
+		r.named = &digest
+		r.cfg.Texts.KeepReplies(all)
+	}
+}
