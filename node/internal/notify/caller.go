@@ -24,9 +24,9 @@ type caller struct {
 	// warningLast says that a bare answer is for warned: no alarm has asked him since.
 	warningLast bool
 
-	texted ladderKey // the latest summons that a text can answer; zero: none
-	summoned bool // such a summons is open
-	sealed bool      // one of his summonses is to a sealed incident
+	texted   ladderKey // the latest summons that a text can answer; zero: none
+	summoned bool      // such a summons is open
+	sealed   bool      // one of his summonses is to a sealed incident
 
 	called     ladderKey // the summons that a ring most likely returns; zero: none
 	calledWave int

@@ -182,7 +182,7 @@ func TestTwoAlarmsAreCalledInTurnAndRingingBackAnswersEach(t *testing.T) {
 		p.lineCalls(70*time.Second, 2, 0)
 		p.deskSees(first, "vol-gao", api.BellNoAnswer)
 		for k, want := range []string{"missing@xinzhuang keys.", fireCall} {
-			s := g.cfg.OnCall(t.Context(), "+8613800000001")
+			s := g.cfg.OnCall(p.t.Context(), "+8613800000001")
 			if heard(s.Say) != want {
 				t.Fatalf("he rang back and heard %q, want %q", heard(s.Say), want)
 			}
@@ -192,7 +192,7 @@ func TestTwoAlarmsAreCalledInTurnAndRingingBackAnswersEach(t *testing.T) {
 		p.answered(first, "vol-gao", alerts.KindAccepted)
 		p.answered(second, "vol-gao", alerts.KindDeclined)
 		p.deskSees(first, "vol-gao", api.BellKeyPressed)
-		if s := g.cfg.OnCall(t.Context(), "13700000000"); len(s.Say) > 0 || len(p.rings) != 1 {
+		if s := g.cfg.OnCall(p.t.Context(), "13700000000"); len(s.Say) > 0 || len(p.rings) != 1 {
 			t.Errorf("a stranger heard %q, and %d calls were passed on", heard(s.Say), len(p.rings))
 		}
 	})
@@ -219,7 +219,7 @@ func TestACallGoesOnThroughAMergeAndStopsAtASeal(t *testing.T) {
 		p.desk(in, b)
 		p.lineCalls(time.Second, 4, 0)
 		for who, want := range map[alerts.PersonID]string{"vol-gao": "@ end.", officer: "@ keys."} {
-			if got := heard(g.cfg.OnCall(t.Context(), p.notifier.numberOf(who)).Say); got != want {
+			if got := heard(g.cfg.OnCall(p.t.Context(), p.notifier.numberOf(who)).Say); got != want {
 				t.Errorf("%s rang back and heard %q, want %q", who, got, want)
 			}
 		}
@@ -324,7 +324,7 @@ func TestATestCallMayBeReturnedAndGivesWayToAnAlarm(t *testing.T) {
 		test()
 		for missed := range 2 {
 			p.lineCalls(2*time.Minute, 1, 0)
-			g.cfg.OnCall(t.Context(), "+86"+admin)
+			g.cfg.OnCall(p.t.Context(), "+86"+admin)
 			if len(p.rings) != missed {
 				t.Errorf("ringing back made %d missed calls, want %d", len(p.rings), missed)
 			}

@@ -48,8 +48,8 @@ func TestATextThenACallAndTheEndBothWays(t *testing.T) {
 		p.wait(10 * time.Second)
 		p.phone("vol-lin").Dial(ownNumber)
 		p.wait(10 * time.Second)
-		if len(p.rings) != 1 || !strings.HasSuffix(<-p.rings, "13800000002") {
-			t.Error("of a returned call and another one, not only the other was passed on")
+		if len(p.rings) != 2 || <-p.rings != "13800000001" || <-p.rings != "13800000002" {
+			t.Error("a ring that is no answer was not passed on")
 		}
 		p.restart() // and nobody is rung twice, nor forgotten
 		p.gets("vol-gao", time.Minute)
@@ -115,8 +115,8 @@ func TestReplies(t *testing.T) {
 		"": "", "3": "", "1去不了": "", "110": "", "13800000001": "", "不知道去不去": "",
 	} {
 		got := ""
-		if code, going, ok := readReply(text); ok {
-			got = fmt.Sprint(code, going)
+		if r := readReply(text); max(r.digit, r.goes) != unsaid {
+			got = fmt.Sprint(r.code, max(r.digit, r.goes) == yes)
 		}
 		if got != want {
 			t.Errorf("%q is read as %q, want %q", text, got, want)
@@ -126,12 +126,12 @@ func TestReplies(t *testing.T) {
 
 func TestOnlyAnAcknowledgementIsAPlainReply(t *testing.T) {
 	for _, text := range []string{"好的", "好的，谢谢！", "收到", " OK ", "我知道了", "嗯嗯", "1 马上到", "去不了", "辛苦了"} {
-		if !isPlainReply(text) {
+		if readReply(text).more {
 			t.Errorf("%q would raise an alarm", text)
 		}
 	}
 	for _, text := range []string{"救命", "", "？", "啊啊啊", "不好了", "我不行了", "好疼", "好的，我摔倒了", "快来", "来", "110", "1", "到了，有人被困"} {
-		if isPlainReply(text) {
+		if readReply(text).onlyPolite() {
 			t.Errorf("%q would reach nobody", text)
 		}
 	}

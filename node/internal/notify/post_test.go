@@ -79,7 +79,7 @@ func (p *post) start() error {
 	if p.notifier != nil {
 		_ = p.notifier.Close()
 	}
-	p.warnings = warning.New(warning.Config{Peer: p, Bell: p.bell, Presence: p.presence, Texts: p.Attachments, LineLacks: p.gateway.LacksForWarning, Log: p.Monitor.Log()})
+	p.warnings = warning.New(warning.Config{Peer: p, Bell: p.bell, Presence: p.presence, Texts: p.Rooms.Attachments, LineLacks: p.gateway.LacksForWarning, Log: p.Monitor.Log()})
 	p.notifier = New(Config{
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },

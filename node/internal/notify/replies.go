@@ -19,8 +19,8 @@ import (
 const (
 	replyKey = "reply"
 	// These three begin the station's question to a text that it has not taken for the answer to an alarm.
-	notRecorded = "您的回复还没有记下。"
-	passedOn    = "短信已转给调度台。"
+	notRecorded    = "您的回复还没有记下。"
+	passedOn       = "短信已转给调度台。"
 	tookForWarning = "已记为对预警的答复。"
 
 	answerRefused = "您的回复没有记下，" + openPage

@@ -35,7 +35,7 @@ const (
 var (
 	// answerClauses matches the whole clauses with which a text begins, as far as they are an answer or polite.
 	answerClauses = regexp.MustCompile(`^，*回?(?:(?P<code>\d{0,2})(?P<digit>[12]))?(?P<agrees>` + agreeing + `)?` + polite +
-		`(?P<here>(?:(?:我|[我本]村)?已?收到[了啦]?，)+)?` + polite +
+		`(?P<here>(?:(?:我|[我本]村)?已?收到[了啦]?，?)+)?` + polite +
 		`(?:(?:(?P<goes>我?去)|(?P<stays>我?(?:去不了|不去))|(?P<away>[我人]?不在(?:村[里子上]?|家)?))[的了啦啊呀吧]?)?` + polite + `(?:，|$)`)
 	// endsClause matches the answers that stand even if their writer goes on without a comma.
 	endsClause = regexp.MustCompile(`收到[了啦]?|不在村[里子上]?`)

@@ -13,8 +13,8 @@ import (
 // phoneBook has the numbers and bells of those who have a role, as far as this station holds them. It also has the push
 // addresses that have ended: an expulsion ends some without a new snapshot.
 type phoneBook struct {
-	of       map[alerts.PersonID]alerts.Contact // with plain numbers
-	byPush   map[alerts.Hash]pushOwner
+	of     map[alerts.PersonID]alerts.Contact // with plain numbers
+	byPush map[alerts.Hash]pushOwner
 }
 
 type pushOwner struct {

@@ -1,5 +1,6 @@
 // Package lifeline takes the calls and texts to a station's own telephone number. One from somebody who has signed up for it is
 // a call for help; any other is a missed call in the desk's queue. Both enter through the same intake as a resident's report.
+// Package notify has found out who it is, and keeps what is an answer.
 //
 // The rule not to break: caller ID proves nothing. Whatever a call raises is unconfirmed, and is nobody's by name in the record.
 package lifeline

@@ -25,9 +25,9 @@ const (
 	missedNote   = "未接来电：有人拨了站点电话，请回拨。"
 	hiddenNote   = "未接来电：有人拨了站点电话，号码未显示。"
 	textedNote   = "有人给站点电话发了短信，需要时请回拨。"
-	atStation = "地图上标的是站点，不是对方的位置。"
-	atHome = "地图上标的是名册里的所在地，不一定是对方现在的位置。"
-	severalNote = "名册里有 %d 个人对得上这个号码，请问清是谁。"
+	atStation    = "地图上标的是站点，不是对方的位置。"
+	atHome       = "地图上标的是名册里的所在地，不一定是对方现在的位置。"
+	severalNote  = "名册里有 %d 个人对得上这个号码，请问清是谁。"
 
 	helpText     = "短信求助：“%.1500s”"
 	otherText    = "短信：“%.1500s”"
@@ -40,7 +40,7 @@ const (
 
 func (l *Line) callForHelp(c alerts.Contact, m Message) intake.Report {
 	r := intake.Report{
-		Category: l.category(helpCategories, true), Place: &alerts.Place{Words: c.Bell.Lifeline}, 
+		Category: l.category(helpCategories, true), Place: &alerts.Place{Words: c.Bell.Lifeline},
 		Note: fmt.Sprintf(helpNote, c.Bell.Lifeline) + m.doubts(), Caller: &alerts.CallerGiven{Name: m.names(), Number: c.Phone},
 	}
 	home := l.bell.Listener(c.ID).Home
@@ -74,13 +74,13 @@ func (l *Line) missedCall(m Message) intake.Report {
 	return r
 }
 
-// names returns those of all whom the number fits, as far as they fit into one name.
+// names returns those of all whom the number fits, cut to the length of a caller's name.
 func (m Message) names() string {
 	var all []string
 	for _, c := range m.People {
 		all = append(all, c.Name)
 	}
-	return fmt.Sprintf("%.*s", maxNames, strings.Join(all, "、"))
+	return fmt.Sprintf("%.96s", strings.Join(all, "、"))
 }
 
 // doubts returns what the desk should ask when it rings back.

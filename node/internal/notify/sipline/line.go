@@ -27,7 +27,7 @@ type Config struct {
 	Register bool
 	Lines    int // outgoing calls at once
 	Log      *zap.Logger
-	// OnCall is told of each incoming call; from is "" if the number is withheld.
+	// OnCall is told of each incoming call; from is "" if the number is withheld. ctx ends with the call.
 	// A Speech without Say declines the call.
 	OnCall func(ctx context.Context, from string) Speech
 }
