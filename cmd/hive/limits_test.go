@@ -188,6 +188,8 @@ var limitSources = map[string]string{
 	"people of one wave who go to the webhook":          "node/internal/notify maxPerWave",
 	"changes of an answer by push, text or key":         "node/internal/notify/bell maxAnswers",
 	"missed calls passed to the desk":                   "node/internal/notify/lifeline missedAtOnce missedEvery",
+	"a key from somebody who rings back":                "node/internal/notify keyWithin",
+	"收到 after a warning's end":                          "node/internal/notify/warning thankedWithin",
 	"orders of one alarm that are pushed at once":       "node/internal/notify/push maxOrders",
 	"small incidents that are pushed at once":           "node/internal/notify/push maxRequests maxRequestAge",
 	"push subscriptions at a station":                   "node/notifiers/ntfy MaxStreams maxPerKey",

@@ -146,7 +146,8 @@ func (n *Notifier) passOn(ctx context.Context, s caller, way, words string) (hea
 		return "", nil
 	}
 	returned := way == api.ByCall && s.justCalled
-	if returned && !forHelp && (s.calledOver || s.called == ladderKey{}) { // he returns the call about an end, or is the duty telephone
+	nothingOpen := len(s.warned) == 0 && (s.calledOver || s.called == ladderKey{}) // the duty telephone is asked nothing
+	if returned && nothingOpen && !forHelp {
 		n.cfg.Monitor.Dropped(way, "returned")
 		return "", nil
 	}
