@@ -148,14 +148,14 @@ func (n *Node) newBells(env Environment) {
 		Self: n.identity.Who, Now: n.peer.Now, Keyring: n.keyring, County: n.county, People: n.people, View: n.view, Door: n.door,
 		PagesOf: n.phoneFinder().PagesOf,
 	})
+	line := lifeline.New(b, n.intake, n.monitor)
 	n.warnings = warning.New(warning.Config{
 		Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, DutyNumber: n.cfg.Notifiers.DutyNumber, LineLacks: n.phrases.LacksForWarning, Log: n.log,
-		Texts: n.attachments,
+		Texts: n.attachments, RaiseCall: line.RaiseCall,
 	})
 	n.pusher = push.New(push.Config{
 		Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
 	})
-	line := lifeline.New(b, n.intake, n.monitor)
 	n.notifier = notify.New(notify.Config{
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
 		OpenModem: env.Modem, OpenLine: env.line, OnCall: line.Ring, OnText: line.Text, Phrases: n.phrases.For, Voice: n.phrases,

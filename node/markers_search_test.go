@@ -107,6 +107,7 @@ var writingRoutes = []string{
 	"/v1/upgrade", "/v1/upgrade/release",
 	"/v1/clock",
 	"/v1/warnings", "/v1/warnings/forecast", "/v1/warnings/{id}", "/v1/warnings/{id}/steps", "/v1/warnings/{id}/answers", "/v1/warnings/{id}/numbers",
+	"/v1/warnings/{id}/replies",
 }
 
 // finder is a person, a disk or a log.

@@ -24,4 +24,5 @@ type Change struct {
 	ConfigChanged bool // rules, territory or base map changed
 	Retired       bool // with Stations: this one was replaced or expelled, and its kiosk needs the list even if it is the same
 	Warnings      bool // a warning was sent, changed or ended
+	Replies       bool // a reply to a warning came, or was read
 }

@@ -27,6 +27,7 @@ type WarningView struct {
 	MayChange   bool                `json:"may_change,omitempty" doc:"it is open, and all its villages are in this desk's area"`
 	Mine        *WarningDuty        `json:"mine,omitempty" doc:"for somebody who is called by name"`
 	Conflict    *WarningConflict    `json:"conflict,omitempty" doc:"for desks, until the words change"`
+	Unread      int                 `json:"unread,omitempty" doc:"for desks: texts and calls from their villages that no desk has read, also after the end"`
 }
 
 // WarningConflict is a change that did not take effect, because another desk made one without knowing of it.
@@ -80,7 +81,7 @@ type WarningNumbers struct {
 // WarningRoll is the answer of GET /v1/warnings/{id}/roll: the villages of the asker's area.
 type WarningRoll struct {
 	Warning WarningView   `json:"warning"`
-	Rows    []WarningRow  `json:"rows" doc:"silent, nobody, calling, answered; within a state by township, never by speed"`
+	Rows    []WarningRow  `json:"rows" doc:"those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed"`
 	Total   *WarningTotal `json:"total,omitempty" doc:"absent: no village has given numbers"`
 }
 
@@ -113,6 +114,28 @@ type WarningRow struct {
 	People      []WarningPerson `json:"people,omitempty" doc:"in the order in which they are called"`
 	Ring        *WarningPerson  `json:"ring,omitempty" doc:"whom to ring by hand: who answered, else the most promising of the village, else somebody of the township"`
 	Numbers     *WarningNumbers `json:"numbers,omitempty"`
+	Replies     []WarningReply  `json:"replies,omitempty" doc:"in the order in which they first came"`
+}
+
+// WarningReply is a text or call from a village that says more than an answer. Repetitions are one reply.
+type WarningReply struct {
+	ID       string            `json:"id" doc:"of the reply as it is shown here; it changes with each repetition"`
+	Name     string            `json:"name" doc:"whose number it came from, which proves nothing"`
+	Phone    string            `json:"phone,omitempty"`
+	Way      string            `json:"way" enum:"sms,call"`
+	Text     string            `json:"text,omitempty"`
+	Awaited  bool              `json:"awaited,omitempty" doc:"its text has not reached this station. It is unread again when it does"`
+	Times    int               `json:"times"`
+	FirstAt  time.Time         `json:"first_at"`
+	At       time.Time         `json:"at" doc:"of the latest repetition"`
+	Read     bool              `json:"read"`
+	Incident alerts.IncidentID `json:"incident,omitempty" doc:"that a desk has made of it"`
+}
+
+// WarningReplyStep is the body of POST /v1/warnings/{id}/replies.
+type WarningReplyStep struct {
+	Reply string `json:"reply" maxLength:"80" doc:"an id of the roll"`
+	Step  string `json:"step" enum:"read,raise" doc:"raise also makes an incident in the village, unless the reply has one"`
 }
 
 // WarningAnswer is the answer that counts for a village.
@@ -192,7 +215,8 @@ type WarningDoor struct {
 	Phone   string          `json:"phone"`
 }
 
-// WarningsFrame says that a warning was sent, changed or ended. A page then asks GET /v1/warnings.
+// WarningsFrame says that a warning was sent, changed or ended; to a desk, also that a reply came or was read. A page then
+// asks GET /v1/warnings.
 type WarningsFrame struct {
 	Type string `json:"type" enum:"warnings"`
 }

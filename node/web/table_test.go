@@ -279,6 +279,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/warnings/{id}/roll.xlsx": same("", signed),
 		"POST /v1/warnings/{id}/answers":  same(`{}`, signed),
 		"POST /v1/warnings/{id}/numbers":  same(`{}`, signed),
+		"POST /v1/warnings/{id}/replies":  same(`{}`, signed),
 		"GET /v1/warnings/{id}/doors":     same("", signed),
 
 		"GET /v1/upgrade":            same("", admins),

@@ -29,6 +29,8 @@ type warnings interface {
 	Answer(ctx context.Context, who alerts.Subject, id string, a api.WarningAnswerRequest, way string) (api.WarningView, error)
 	Count(ctx context.Context, who alerts.Subject, id string, n api.WarningNumbersRequest) (api.WarningView, error)
 	Doors(ctx context.Context, who alerts.Subject, id, village string) ([]api.WarningDoor, error)
+	TakeReply(ctx context.Context, who alerts.Subject, id string, s api.WarningReplyStep) (api.WarningReply, error)
+	OpenFromReply(who alerts.Subject, in alerts.IncidentID) bool
 }
 
 type warningServer struct{ warnings warnings } // warnings may be nil
@@ -100,6 +102,8 @@ func (s warningServer) routes(r *router) {
 		"For those whom the warning calls by name, and for desks. A kiosk cannot answer."), withWarnings(s, s.answer))
 	add(r, signedIn, withDoc(post(one+"/numbers", "count-warning", "Report a village's three numbers", 200, tag),
 		"For the village's cadres and grid leaders, and for desks."), withWarnings(s, s.count))
+	add(r, signedIn, withDoc(post(one+"/replies", "take-warning-reply", "Mark a village's reply as read, or make an incident of it", 200, tag), desk),
+		withWarnings(s, s.reply))
 	add(r, signedIn, withDoc(get(one+"/doors", "warning-doors", "List a village's lifeline households", tag),
 		"For the village's cadres and grid leaders, while a real warning to move is open. Each reading is recorded."), withWarnings(s, s.doors))
 }
@@ -154,6 +158,10 @@ func (s warningServer) answer(ctx context.Context, who alerts.Subject, in *warni
 
 func (s warningServer) count(ctx context.Context, who alerts.Subject, in *warningBodyInput[api.WarningNumbersRequest]) (api.WarningView, error) {
 	return s.warnings.Count(ctx, who, in.ID, in.Body)
+}
+
+func (s warningServer) reply(ctx context.Context, who alerts.Subject, in *warningBodyInput[api.WarningReplyStep]) (api.WarningReply, error) {
+	return s.warnings.TakeReply(ctx, who, in.ID, in.Body)
 }
 
 func (s warningServer) doors(ctx context.Context, who alerts.Subject, in *doorsInput) (warningDoors, error) {

@@ -31,7 +31,8 @@ func (rt *router) answersWatch(ctx huma.Context, w *session.Principal) bool {
 	case !rt.sessions.KeepsWatch(w):
 		return false
 	case strings.HasPrefix(op.Path, "/v1/incidents/{id}"):
-		return slices.Contains(rt.sessions.Ringing(w), alerts.IncidentID(ctx.Param("id")))
+		in := alerts.IncidentID(ctx.Param("id"))
+		return slices.Contains(rt.sessions.Ringing(w), in) || rt.warnings != nil && rt.warnings.OpenFromReply(w.Subject, in)
 	case strings.HasPrefix(op.Path, warningsPath):
 		return rt.warned(w.Subject)
 	}
@@ -50,7 +51,7 @@ func (rt *router) tooOld(ctx huma.Context, c *call, w *session.Principal, now ti
 	return p
 }
 
-// warned reports whether a warning that concerns somebody is open.
+// warned reports whether a warning that concerns somebody is open, or has unread replies.
 func (rt *router) warned(who alerts.Subject) bool {
-	return rt.warnings != nil && slices.ContainsFunc(rt.warnings.List(who).Warnings, func(w api.WarningView) bool { return w.State == "open" })
+	return rt.warnings != nil && slices.ContainsFunc(rt.warnings.List(who).Warnings, func(w api.WarningView) bool { return w.State == "open" || w.Unread > 0 })
 }

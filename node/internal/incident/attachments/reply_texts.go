@@ -16,7 +16,7 @@ func isReply(w *storedAttachment) bool {
 	return w.Incident == alerts.DirectoryID && w.Category == replyCategory
 }
 
-// KeepReplies takes all replies, pending ones too, to the warnings that are kept. It fetches their words and deletes those of
+// KeepReplies takes all replies, pending ones too, to the warnings that are kept. It fetches their words; Sweep deletes those of
 // other replies. It never blocks.
 func (a *Store) KeepReplies(events []*alerts.Event) {
 	refs, rules := map[alerts.Hash]attachmentRef{}, a.county.Rules()
@@ -30,7 +30,13 @@ func (a *Store) KeepReplies(events []*alerts.Event) {
 	a.mu.Unlock()
 	a.ShiftsChanged()
 	for h := range refs {
-		a.dropIfObsolete(alerts.DirectoryID, h)
+		a.dropReply(h)
+	}
+}
+
+func (a *Store) dropReply(h alerts.Hash) {
+	if w := a.storedIn(alerts.DirectoryID, h); w != nil && isReply(w) && a.replyUnneeded(h, w) {
+		a.remove(h)
 	}
 }
 
@@ -41,6 +47,8 @@ func (a *Store) replyUnneeded(h alerts.Hash, w *storedAttachment) bool {
 	told, replicated := a.replies != nil, w.replicated
 	a.mu.Unlock()
 	switch age := time.Since(w.since); {
+	case a.peer.Directory().IsErased(alerts.DirectoryID, h):
+		return true
 	case !a.self.Kind.Trusted() && !a.handsOver() && (named || replicated):
 		return a.replicated(h, ref)
 	case named || !told || age < sweepEvery:

@@ -28,7 +28,11 @@ func (a *Store) ShiftsChanged() {
 	a.claimEarly(nil, refs)
 	for h, ref := range refs {
 		if a.Find(h) == nil && !a.tasks.has(h) && a.mayHave(a.self.Station, h, ref) {
-			a.tasks.schedule(h, pushGrace, withBackoff(func(ctx context.Context) error { return a.fetch(ctx, h, ref) }))
+			fetch := func(ctx context.Context) error { return a.fetch(ctx, h, ref) }
+			if ref.kind != alerts.KindWarningReplied { // a desk waits for those, however long the cut was
+				fetch = withBackoff(fetch)
+			}
+			a.tasks.schedule(h, pushGrace, fetch)
 		}
 	}
 }

@@ -212,8 +212,12 @@ func (a *Store) read(in alerts.IncidentID, h alerts.Hash) *alerts.Attachment {
 
 // dropIfObsolete deletes a text that this station held only until a post had it.
 func (a *Store) dropIfObsolete(in alerts.IncidentID, h alerts.Hash) {
+	if w := a.storedIn(in, h); w != nil && isReply(w) {
+		a.dropReply(h)
+		return
+	}
 	i, known := a.view.Shown(in)
-	if w := a.storedIn(in, h); w != nil && (known && a.obsolete(i, h, w) || isReply(w) && a.replyUnneeded(h, w)) {
+	if w := a.storedIn(in, h); known && w != nil && a.obsolete(i, h, w) {
 		a.remove(h)
 	}
 }

@@ -121,9 +121,9 @@ type book struct {
 	tries    map[tryKey][]try // of this round, by number
 	earlier  map[tryKey]bool  // made in an earlier round since everybody was asked
 	texted   map[alerts.PersonID]bool
-	spent    map[sender]int          // tries of this round
-	facts    map[alerts.PersonID]int // events by their maker
-	replies  []*alerts.Event         // the oldest first
+	spent    map[sender]int             // tries of this round
+	facts    map[alerts.PersonID]int    // events by their maker
+	replies  map[string][]*alerts.Event // by village, the oldest first
 	read     map[replyKey]bool
 }
 
@@ -179,7 +179,7 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
 		tries: map[tryKey][]try{}, earlier: map[tryKey]bool{}, texted: map[alerts.PersonID]bool{}, spent: map[sender]int{},
 		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{},
-		misled: map[string]bool{}, read: map[replyKey]bool{}, versions: foldVersions(ev),
+		misled: map[string]bool{}, replies: map[string][]*alerts.Event{}, read: map[replyKey]bool{}, versions: foldVersions(ev),
 	}
 	if b.WarningSet == nil {
 		return nil
@@ -204,7 +204,7 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 				b.numbers[body.Village] = counted{body, e.Actor, provisional[e]}
 			}
 		case *alerts.WarningReplied:
-			b.replies = append(b.replies, e)
+			b.replies[body.Village] = append(b.replies[body.Village], e)
 		case *alerts.WarningRead:
 			b.takeRead(body)
 		case *alerts.WarningTried:

@@ -3,6 +3,7 @@ package warning
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -26,11 +27,22 @@ type replyKey struct {
 
 func (b *book) takeRead(read *alerts.WarningRead) {
 	for _, id := range read.Replies {
-		b.read[replyKey{id, false}], b.read[replyKey{id, true}] = true, true
+		b.read[replyKey{id, false}] = true
 	}
 	for _, id := range read.Awaited {
 		b.read[replyKey{id, true}] = true
 	}
+}
+
+func (b *book) allReplies() []*alerts.Event {
+	return slices.Concat(slices.Collect(maps.Values(b.replies))...)
+}
+
+func digestOf(events []*alerts.Event) (digest alerts.Hash) {
+	for _, e := range events {
+		digest = xor(digest, e.ID)
+	}
+	return digest
 }
 
 func replyOf(e *alerts.Event) *alerts.WarningReplied { return e.Body.(*alerts.WarningReplied) }
@@ -51,7 +63,7 @@ func (r *Room) KeepWords(ctx context.Context, who alerts.PersonID, way, text str
 }
 
 func (b *book) repliesBy(who alerts.PersonID, way string) (n int) {
-	for _, e := range b.replies {
+	for _, e := range b.allReplies() {
 		if reply := replyOf(e); reply.Person == who && reply.Way == way {
 			n++
 		}
@@ -97,15 +109,23 @@ func (r *Room) nameReplies() {
 	r.naming.Lock()
 	defer r.naming.Unlock()
 	var all []*alerts.Event
-	var digest alerts.Hash
 	for _, b := range r.all() {
-		all = append(all, b.replies...)
+		all = append(all, b.allReplies()...)
 	}
-	for _, e := range all {
-		digest = xor(digest, e.ID)
-	}
-	if r.named == nil || *r.named != digest {
+	if digest := digestOf(all); r.named == nil || *r.named != digest {
 		r.named = &digest
 		r.cfg.Texts.KeepReplies(all)
+	}
+}
+
+// tellDesks has desks read their warnings again if the unread replies have changed: a hidden page asks for nothing by itself.
+func (r *Room) tellDesks() {
+	var digest alerts.Hash
+	for _, b := range r.all() {
+		digest = xor(digest, digestOf(r.unread(b, b.allReplies())))
+	}
+	if digest != r.toldUnread {
+		r.toldUnread = digest
+		r.bell.View.QueueChange(api.Change{Replies: true})
 	}
 }

@@ -47,6 +47,9 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 	if own := inAreaOf(who, entries); len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
 		v.Conflict = r.shownConflict(one, own)
+		for _, e := range own {
+			v.Unread += len(r.unread(one.book, one.replies[e.id]))
+		}
 	}
 	if d, called := one.dutyOf(who.Person); called {
 		v.Mine = r.shownDuty(one, d)
@@ -140,6 +143,7 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 	if err != nil {
 		return out, err
 	}
+	r.nameReplies()
 	one := r.rollOf(b)
 	out.Warning, _ = r.view(who, one)
 	entries := inAreaOf(who, one.entries)
@@ -156,6 +160,10 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 		out.Rows[k].Ring = one.whomToRing(who.Person, e, out.Rows[k].People)
 		out.Total = addUp(out.Total, out.Rows[k].Numbers)
 	}
+	waits := func(row api.WarningRow) bool {
+		return slices.ContainsFunc(row.Replies, func(reply api.WarningReply) bool { return !reply.Read })
+	}
+	slices.SortStableFunc(out.Rows, func(a, b api.WarningRow) int { return trueFirst(waits(a), waits(b)) })
 	return out, nil
 }
 
@@ -177,6 +185,9 @@ func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.Warni
 	}
 	for _, p := range e.people {
 		row.People = append(row.People, one.shownPerson(p, e.id))
+	}
+	for _, same := range r.repliesOf(one.book, e.id) {
+		row.Replies = append(row.Replies, r.shownReply(one.book, same))
 	}
 	return row
 }

@@ -7,6 +7,7 @@ package warning
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
 	"slices"
@@ -18,6 +19,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/incident/attachments"
+	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/internal/incident/presence"
 	"hivemesh/node/internal/incident/readlog"
 	"hivemesh/node/internal/notify/bell"
@@ -47,6 +49,8 @@ type Config struct {
 	DutyNumber string // of the police post; may be empty
 	// LineLacks returns why the lines cannot say a warning, or nil.
 	LineLacks func(alerts.WarningTerms) error
+	// RaiseCall raises a missed call, in the category that the county has for those.
+	RaiseCall func(ctx context.Context, by alerts.PersonID, clientID string, r intake.Report) (api.Submitted, error)
 	Log       *zap.Logger
 }
 
@@ -63,9 +67,10 @@ type Room struct {
 	checkedAt time.Time // when plan was last compared with the county
 	rolls     map[string]roll
 
-	deciding sync.Mutex // each version is made from the one before
-	caller   caller
-	told     string // the versions of which pages were told; for Tick only
+	deciding   sync.Mutex // each version is made from the one before
+	caller     caller
+	told       string      // the versions of which pages were told; for Tick only
+	toldUnread alerts.Hash // the digest of the unread replies of which desks were told; for Tick only
 
 	naming sync.Mutex
 	named  *alerts.Hash // the digest of the replies of which Texts was told
@@ -89,6 +94,7 @@ func (r *Room) Tick(ways Ways) {
 		r.bell.View.QueueChange(api.Change{Warnings: true})
 	}
 	r.nameReplies()
+	r.tellDesks()
 	r.caller.tick(current, ways)
 }
 

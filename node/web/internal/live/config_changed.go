@@ -25,11 +25,13 @@ func (h *Hub) sendConfigLocked() {
 	}
 }
 
-// sendWarningsLocked has every page ask for its warnings.
-func (h *Hub) sendWarningsLocked() {
+// sendWarningsLocked has every page, or every desk, ask for its warnings.
+func (h *Hub) sendWarningsLocked(desksOnly bool) {
 	it := newItem("warnings", api.WarningsFrame{Type: "warnings"})
 	it.f.topic = "warnings"
 	for _, s := range h.sockets {
-		s.push(it)
+		if !desksOnly || s.who.Dispatches() {
+			s.push(it)
+		}
 	}
 }

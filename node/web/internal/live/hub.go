@@ -246,8 +246,8 @@ func (h *Hub) handleChangeLocked(c change) {
 		h.sendReceiptsLocked(c.ReceiptsOf, c.Wave, c.Counts)
 	case c.DeliveryOf != "":
 		h.sendDeliveryLocked(c.DeliveryOf, c.Delivery)
-	case c.Warnings:
-		h.sendWarningsLocked()
+	case c.Warnings, c.Replies:
+		h.sendWarningsLocked(!c.Warnings)
 	case c.ConfigChanged:
 		h.sendConfigLocked()
 	case c.Stations:

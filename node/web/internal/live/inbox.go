@@ -114,6 +114,8 @@ func (b *inbox) put(c api.Change) {
 		b.counts.put("r"+string(c.DeliveryOf), change{Change: c})
 	case c.Warnings:
 		b.others.put("w", change{Change: c})
+	case c.Replies:
+		b.others.put("u", change{Change: c})
 	case c.ConfigChanged:
 		b.others.put("p", change{Change: c})
 	case c.Retired: // no other change of stations may replace it

@@ -8800,6 +8800,10 @@ export interface WarningView {
   state: 'open' | 'ended' | 'expired';
   tally?: WarningTally;
   terms: WarningTerms;
+  /**
+   * for desks: texts and calls from their villages that no desk has read, also after the end
+   */
+  unread?: number;
   version: number;
 }
 export interface WarningTally {
@@ -8820,9 +8824,47 @@ export interface WarningNumbersRequest {
    */
   waited?: number;
 }
+export interface WarningReply {
+  /**
+   * of the latest repetition
+   */
+  at: string;
+  /**
+   * its text has not reached this station. It is unread again when it does
+   */
+  awaited?: boolean;
+  first_at: string;
+  /**
+   * of the reply as it is shown here; it changes with each repetition
+   */
+  id: string;
+  /**
+   * that a desk has made of it
+   */
+  incident?: string;
+  /**
+   * whose number it came from, which proves nothing
+   */
+  name: string;
+  phone?: string;
+  read: boolean;
+  text?: string;
+  times: number;
+  way: 'sms' | 'call';
+}
+export interface WarningReplyStep {
+  /**
+   * an id of the roll
+   */
+  reply: string;
+  /**
+   * raise also makes an incident in the village, unless the reply has one
+   */
+  step: 'read' | 'raise';
+}
 export interface WarningRoll {
   /**
-   * silent, nobody, calling, answered; within a state by township, never by speed
+   * those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed
    */
   rows: WarningRow[];
   total?: WarningTotal;
@@ -8840,6 +8882,10 @@ export interface WarningRow {
    * in the order in which they are called
    */
   people?: WarningPerson[];
+  /**
+   * in the order in which they first came
+   */
+  replies?: WarningReply[];
   ring?: WarningPerson;
   /**
    * when a desk noted that somebody was sent

@@ -5,7 +5,7 @@ import { framed } from '../browser/framed';
 
 // The tones of alarms and messages, generated with Web Audio so that no file has to load, and the rule for repeating them.
 
-export type Tone = 'first' | 'other' | 'assigned' | 'lost' | 'ended' | 'announced' | 'answered' | 'sighted';
+export type Tone = 'first' | 'other' | 'assigned' | 'lost' | 'ended' | 'announced' | 'answered' | 'sighted' | 'unread';
 
 /** Notes of a tone: frequency in Hz, start and length in seconds. */
 const notes: Record<Tone, [number, number, number][]> = {
@@ -46,10 +46,15 @@ const notes: Record<Tone, [number, number, number][]> = {
     [1319, 0.74, 0.12],
     [1568, 0.88, 0.3],
   ],
+  unread: [
+    [988, 0, 0.18],
+    [988, 0.24, 0.18],
+    [784, 0.48, 0.4],
+  ],
 };
 
 /** How often a tone repeats until it is answered, in ms; 0 for never. */
-const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, ended: 15_000, announced: 0, answered: 0, sighted: 0 };
+const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, ended: 15_000, announced: 0, answered: 0, sighted: 0, unread: 60_000 };
 
 /** Muting always ends after this time, in ms. */
 export const longestMute = 10 * 60_000;

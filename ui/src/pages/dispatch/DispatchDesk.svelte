@@ -199,7 +199,7 @@
   <Header {desk} {board} create={call} {show} {choose} />
   {#if board.shown}
     {#key board.shown.id}
-      <Roll {desk} warnings={board.warnings} listed={board.shown}>
+      <Roll {desk} warnings={board.warnings} listed={board.shown} {choose}>
         {#snippet bars()}<DeskBars {desk} {board} opened={undefined} show={choose} again={reopenForm} />{/snippet}
       </Roll>
     {/key}

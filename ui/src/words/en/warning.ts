@@ -66,6 +66,6 @@ export const enWarning: Record<keyof typeof zhWarning, string> = {
   'past.warning_answered': 'Answered a warning',
   'past.warning_counted': 'Reported how many have moved',
   'past.warning_tried': 'Called for a warning',
-  'past.warning_replied': 'a village replied to a warning',
-  'past.warning_read': 'read the replies to a warning',
+  'past.warning_replied': 'Took a reply to a warning',
+  'past.warning_read': 'Read a reply to a warning',
 };

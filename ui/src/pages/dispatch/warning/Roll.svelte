@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { WarningRoll, WarningRow, WarningStep, WarningView } from '../../../lib/api/api';
+  import type { WarningReply, WarningReplyStep, WarningRoll, WarningRow, WarningStep, WarningView } from '../../../lib/api/api';
   import { keepFile } from '../../../lib/browser/file';
   import type { Desk } from '../../../lib/desk/desk.svelte';
   import type { Warnings } from '../../../lib/desk/warnings.svelte';
@@ -13,10 +13,12 @@
   import { say } from '../../../words/words.svelte';
   import AskOnce from './AskOnce.svelte';
   import { searchOf } from './draft';
-  import { isSilent, listsOf, marksOf, type ByHand } from './roll';
+  import Replies from './Replies.svelte';
+  import { isSilent, listsOf, marksOf, repliesOf, type ByHand } from './roll';
   import RollAnswered from './RollAnswered.svelte';
   import RollHead from './RollHead.svelte';
   import RollLegend from './RollLegend.svelte';
+  import RollReplies from './RollReplies.svelte';
   import RollUnanswered from './RollUnanswered.svelte';
   import { tallyWords, unanswered } from './tally';
   import VillageDialog from './VillageDialog.svelte';
@@ -24,7 +26,7 @@
   import WarningForm from './WarningForm.svelte';
 
   // The roll of one warning, in the place of queue, map and incident.
-  const { desk, warnings, listed, bars }: { desk: Desk; warnings: Warnings; listed: WarningView; bars: Snippet } = $props();
+  const { desk, warnings, listed, bars, choose }: { desk: Desk; warnings: Warnings; listed: WarningView; bars: Snippet; choose: (incident: string) => void } = $props();
 
   /** Answers and numbers send no frame, so the roll is read again after so many ms. */
   const [readEvery, readEveryOver] = [3_000, 30_000];
@@ -45,13 +47,14 @@
   // The desk makes a new roll for another warning. A request may outlive the roll, and with it the prop.
   // svelte-ignore state_referenced_locally
   const path = `/v1/warnings/${listed.id}`;
-  const listedVersion = $derived(listed.version);
+  const listedVersion = $derived(`${listed.version} ${listed.unread}`);
   const warning = $derived(roll?.warning ?? listed);
   const isOpen = $derived(warning.state === 'open');
   const rows = $derived(roll?.rows ?? []);
   const found = $derived(typed.trim() ? new Set(searchOf(rows.map((r) => r.village))(typed)) : undefined);
   const lists = $derived(listsOf(rows.filter((r) => found?.has(r.village) ?? true)));
   const marks = $derived(marksOf(rows));
+  const replies = $derived(repliesOf(rows));
   const opened = $derived(rows.find((r) => r.village.id === openedID));
 
   async function read(): Promise<void> {
@@ -70,9 +73,10 @@
   });
 
   /** A refusal may mean that the warning has changed, so the roll is read again in any case. */
-  async function post(to: string, body: unknown): Promise<void> {
+  async function post(to: string, body: unknown, done?: (answer: unknown) => void): Promise<void> {
     try {
-      await desk.client.post(`${path}/${to}`, body);
+      const answer = await desk.client.post(`${path}/${to}`, body);
+      done?.(answer);
     } finally {
       void warnings.load();
       await read();
@@ -90,6 +94,12 @@
   async function callAgain(): Promise<void> {
     await step('call_again');
     calledAgain = say('roll.called_again', { time: hourOf(clock.now) });
+  }
+
+  function take(reply: WarningReply, step: WarningReplyStep['step']): void {
+    const show = (taken: unknown): void => choose((taken as WarningReply).incident ?? '');
+    openedID = '';
+    void attempt(() => post('replies', { reply: reply.id, step }, step === 'raise' ? show : undefined));
   }
 
   async function save(): Promise<void> {
@@ -123,6 +133,7 @@
       <button type="button" class="plain" disabled={busy} onclick={() => attempt(save)}>{say('roll.save')}</button>
       {#if warning.may_change && unanswered(warning)}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('roll.call_again')}</button>{/if}
     </div>
+    {#if replies.length}<RollReplies {replies} unread={warning.unread ?? 0} {take} />{/if}
     <input type="search" aria-label={say('roll.form.search')} placeholder={say('roll.form.search')} bind:value={typed} />
     <Trouble said={trouble || stale} />
     {#if found?.size === 0}<p class="quiet" role="status">{say('roll.none_found')}</p>{/if}
@@ -132,7 +143,9 @@
 </main>
 
 {#if opened}
-  <VillageDialog row={opened} {warning} {note} count={(numbers) => post('numbers', numbers)} close={() => (openedID = '')} />
+  <VillageDialog row={opened} {warning} {note} count={(numbers) => post('numbers', numbers)} close={() => (openedID = '')}>
+    {#if opened.replies}<Replies replies={repliesOf([opened])} label={say('roll.replies')} {take} />{/if}
+  </VillageDialog>
 {:else if noting}
   {@const { row, what, version } = noting}
   <AskOnce

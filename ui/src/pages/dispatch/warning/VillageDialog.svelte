@@ -1,4 +1,5 @@
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { WarningNumbersRequest, WarningRow, WarningView } from '../../../lib/api/api';
   import { Draft } from '../../../lib/outbox/draft.svelte';
   import Dialog from '../../../parts/Dialog.svelte';
@@ -10,12 +11,14 @@
   import { happened, personWords, type ByHand } from './roll';
 
   // One village of the roll: its people, what the desk can note by hand, and its three numbers.
-  const { row: r, warning, note, count, close }: {
+  const { row: r, warning, note, count, close, children }: {
     row: WarningRow;
     warning: WarningView;
     note: (row: WarningRow, what: ByHand) => void;
     count: (numbers: WarningNumbersRequest) => Promise<void>;
     close: () => void;
+    /** Its texts and calls. */
+    children: Snippet;
   } = $props();
 
   const columns = ['to_move', 'moved', 'need_help'] as const;
@@ -48,6 +51,7 @@
 <Dialog title={[r.village.township, r.village.name].filter(Boolean).join(' ')} {close}>
   <p><strong>{happened(r)}</strong> {#if r.loudspeaker}<span class="quiet">{say('roll.loudspeaker')}</span>{/if}</p>
   {#if r.box === 'cut_off'}<p class="notice">{say('roll.cut_off.means')}</p>{/if}
+  {@render children()}
   <ul aria-label={say('roll.people')}>
     {#each people as p, k (k)}
       <li>

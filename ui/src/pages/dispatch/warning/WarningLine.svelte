@@ -8,13 +8,14 @@
   // One line for a warning, which leads to its roll.
   const { warning: w, show }: { warning: WarningView; show: (w: WarningView) => void } = $props();
 
-  const lacks = $derived(w.conflict !== undefined || (w.state === 'open' && unanswered(w) > 0));
+  const lacks = $derived(w.conflict !== undefined || w.unread !== undefined || (w.state === 'open' && unanswered(w) > 0));
 </script>
 
 <button type="button" class:lacks class:red={w.terms.level === 'red'} onclick={() => show(w)}>
   {#if w.terms.drill}<DrillMark />{/if}
   <strong>{warningTitle(w.terms)}</strong>
-  <span>{w.conflict && w.state !== 'open' ? overWords(w) : tallyWords(w)}</span>
+  <span>{(w.conflict ?? w.unread) && w.state !== 'open' ? overWords(w) : tallyWords(w)}</span>
+  {#if w.unread}<strong class="badge g2">{say('roll.replies.unread', { n: w.unread })}</strong>{/if}
   {#if w.conflict}<strong class="badge">{say('roll.conflict')}</strong>{/if}
   <span aria-hidden="true">›</span>
 </button>

@@ -1,4 +1,4 @@
-import type { WarningPerson, WarningRow } from '../../../lib/api/api';
+import type { WarningPerson, WarningReply, WarningRow, WarningVillage } from '../../../lib/api/api';
 import type { VillageMark } from '../../../map/villages';
 import { minuteWords } from '../../../words/warning';
 import { say } from '../../../words/words.svelte';
@@ -24,6 +24,19 @@ export function listsOf(rows: WarningRow[]): Record<'silent' | 'calling' | 'help
     rest: rows.filter((r) => r.state === 'answered' && !helpOf(r)),
   };
 }
+
+/** A text or call from a village. Its key stays the same when it is repeated. */
+export interface Reply {
+  key: string;
+  village: WarningVillage;
+  reply: WarningReply;
+}
+
+/** The oldest first, so that a new one moves no other. */
+export const repliesOf = (rows: WarningRow[]): Reply[] =>
+  rows
+    .flatMap(({ village, replies }) => (replies ?? []).map((reply, k) => ({ key: `${village.id}/${k}`, village, reply })))
+    .sort((a, b) => Date.parse(a.reply.first_at) - Date.parse(b.reply.first_at));
 
 /** The next step for a village that has not answered: somebody must go there if none of its people can be rung. */
 export function nextByHand(r: WarningRow): ByHand {

@@ -12,9 +12,10 @@ export class WarningDesk {
 
   constructor(desk: () => Desk) {
     this.warnings = new Warnings(desk);
-    // A warning sounds when it comes, and again when it calls this desk.
+    // A warning sounds when it comes, and again when it calls this desk. Replies sound until all are read.
     $effect(() => {
-      desk().warningTones = warningChimes(this.warnings.list);
+      const tones = warningChimes(this.warnings.list);
+      desk().warningTones = this.all.some((w) => w.unread) ? [...tones, ['replies', 'unread']] : tones;
     });
   }
 
