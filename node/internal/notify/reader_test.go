@@ -40,7 +40,7 @@ func (p *post) watchDesk() func(want ...string) []lifeline.Message {
 			got = append(got, m.Words)
 		}
 		if !slices.Equal(got, want) {
-			p.t.Errorf("the desks got %q, want %q", got, want)
+			p.t.Fatalf("the desks got %q, want %q", got, want)
 		}
 		return messages
 	}
@@ -128,7 +128,7 @@ func TestDuringAWarningWhatIsNoAnswerReachesADesk(t *testing.T) {
 	atThePost(t, func(p *post) {
 		n, desk := p.beforeWarning("orange"), p.watchDesk()
 		says := func(who alerts.PersonID, text string, want ...string) []lifeline.Message {
-			t.Helper()
+			p.t.Helper()
 			p.phone(who).Send(ownNumber, text)
 			return desk(want...)
 		}
