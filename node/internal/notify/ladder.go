@@ -83,8 +83,10 @@ func (l *ladder) took(way string, s alerts.Summons) *step {
 	return l.Steps[way]
 }
 
-// hadOne reports whether a way has sent its latest summons. l may be nil.
-func (l *ladder) hadOne(way string) bool { return l != nil && l.Steps[way] != nil && l.Steps[way].Sent }
+// hadOne reports whether a way has begun any summons. l may be nil.
+func (l *ladder) hadOne(way string) bool {
+	return l != nil && l.Steps[way] != nil && l.Steps[way].Summons != ""
+}
 
 // hasLocked reports whether a summons has gone out by a way, or is under way. One that has failed is owed again.
 func (n *Notifier) hasLocked(k ladderKey, way string, s alerts.Summons) bool {
