@@ -21,7 +21,7 @@ import (
 	"hivemesh/node/notifiers/modem/modemsim"
 )
 
-// exchangeCounty is the flooded county with one post, which has a line and a modem, and no boxes. Alarms happen in the first
+// exchangeCounty is the flooded county with one post, which has a line and may have a modem, and no boxes. Alarms happen in the first
 // floodBoxes villages, where people live, and widen to the next village at most.
 type exchangeCounty struct {
 	*mesh
@@ -96,7 +96,7 @@ func openExchangeCounty(t *testing.T, ways Notifiers, people []*inhabitant, reac
 		c.gateway.onCall = cfg.OnCall
 		return c.gateway
 	}
-	ways.SMS, ways.SIP.Gateway, ways.SIP.Number = post, "gateway", "03166620119"
+	ways.SIP.Gateway, ways.SIP.Number = "gateway", "03166620119"
 	c.configure(post, func(cfg *Config) { cfg.Demo, cfg.Notifiers = false, ways })
 	c.startCounty(postAlone)
 	c.post = c.nodes[post]

@@ -75,6 +75,7 @@ type nightWarning struct {
 func newNight(t *testing.T, seed uint64) *night {
 	n := &night{seed: seed, rng: rand.New(rand.NewPCG(seed, 0)), faults: map[string]int{}, printed: map[string]int{}, alarms: map[topic]*nightAlarm{}, watch: newLineWatch()}
 	n.ways = sipLines(oneOf(n.rng, 30, 30, 30, 12, 8))
+	n.ways.SMS = post
 	n.ways.SIP.CallsPerDay, n.ways.SMSPerDay = new(oneOf(n.rng, 150, 300, 1000)), new(oneOf(n.rng, 60, 200))
 	if seed%3 == 2 { // a night is too short for the usual limit
 		n.ways.CardPerDay = new(250)

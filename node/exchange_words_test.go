@@ -57,7 +57,7 @@ func (n *night) rowOf(village string) api.WarningRow {
 }
 
 func (n *night) onRow(village, words string) bool {
-	return strings.Contains(string(must(json.Marshal(n.rowOf(village)))), words)
+	return slices.ContainsFunc(n.rowOf(village).Replies, func(r api.WarningReply) bool { return !r.Read && strings.Contains(r.Text, words) })
 }
 
 // inIncident reports whether the desk reads some words in an open incident.
@@ -86,7 +86,9 @@ func (n *night) planWords(k int, at time.Time) {
 		words := oneOf(n.rng, "", "我去，", "2 ") + news
 		n.at(at, func() {
 			n.sendsText(from, words)
-			n.expect(fmt.Sprintf("%s texts %q", from, words), "in an incident", func() bool { return n.inIncident(news) })
+			n.expect(fmt.Sprintf("%s texts %q", from, words), "in an incident, or on his village's row", func() bool {
+				return n.inIncident(news) || n.people[from] != nil && n.onRow(n.people[from].home, news)
+			})
 		})
 	}
 }
@@ -131,10 +133,17 @@ func (n *night) cadreRings(p *inhabitant) {
 		return
 	}
 	n.gateway.onCall(n.t.Context(), "0"+p.number)
-	n.expect(fmt.Sprintf("%s of %s rings the line", p, p.village), "on the village's row", func() bool { return unreadOn(n.rowOf(p.village)) > unreadOn(before) })
+	n.expect(fmt.Sprintf("%s of %s rings the line", p, p.village), "on the village's row", func() bool { return callsOn(n.rowOf(p.village)) > callsOn(before) })
 }
 
-func unreadOn(row api.WarningRow) int { return 0 }
+func callsOn(row api.WarningRow) (calls int) {
+	for _, r := range row.Replies {
+		if r.Way == api.ByCall && !r.Read {
+			calls += r.Times
+		}
+	}
+	return calls
+}
 
 // planLifeline has an old woman ring the line, in one of the spellings that gateways use, or text. The desk confirms some of these
 // alarms, and ends all.
