@@ -296,7 +296,7 @@ func (n *Node) newWeb(accessLog staffLog) {
 	stations := lists.Stations{County: n.county, Registry: n.people, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing, cfg.Retirements = stations, n.pairing, n.retirement
 	cfg.StationHealth, cfg.ModemTests, cfg.LineTests = n.health, n.notifier.ModemTests(), n.notifier.LineTests()
-	cfg.Covered, cfg.Warnings = n.covered, n.warnings
+	cfg.Covered, cfg.Warnings, cfg.Costs = n.covered, n.warnings, n.notifier
 	cfg.Maintenance = n.maintenance
 	cfg.Factors = n.factors
 	cfg.Clock = countyClock{n.peer}

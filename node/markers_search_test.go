@@ -85,7 +85,7 @@ var unansweredRoutes = []string{"/v1/changes/{index}/undo", "/v1/incidents/{id}/
 
 // writingRoutes change something, and answer with no more than how that went.
 var writingRoutes = []string{
-	"/v1/incidents/{id}/surplus",
+	"/v1/incidents/{id}/surplus", "/v1/incidents/{id}/go-on",
 	"/v1/alerts", "/v1/incidents/{id}/events", "/v1/media", "/v1/erasures", "/v1/desks/{post}/ask", "/v1/desks/{post}/take", "/v1/roster",
 	"/v1/rules", "/v1/territory", "/v1/map", "/v1/cells", "/v1/cells/{cell}/merge", "/v1/stations/{station}/cell", "/v1/session", "/v1/session/key",
 	"/v1/session/active",

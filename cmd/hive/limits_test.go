@@ -198,6 +198,7 @@ var limitSources = map[string]string{
 	"a text to a group robot":                           "node/notifiers/robot maxText",
 
 	"a day's messages for one resident's phone, input or lifeline": "node/internal/notify/quota sourcePercent leastForSource",
+	"calling again, and a line's further calls, for one incident":  "node/internal/notify/quota extraPercent",
 	"a day's messages for all sources of one such kind":            "node/internal/notify/quota kindPercent leastForKind",
 	"the day of a channel without a budget, for these shares":      "node/internal/notify webhookPerDay robotPerDay loudspeakerPerDay",
 	"messages of such sources to a group":                          "node/internal/notify robotPause",

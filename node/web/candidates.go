@@ -47,6 +47,7 @@ type dispatchServer struct {
 	incidents    Incidents
 	responders   Responders
 	deliveries   Deliveries
+	costs        costs
 	submitter    Submitter
 	tracker      eventTracker
 	watchBriefly func() // makes other stations report presence
@@ -57,7 +58,7 @@ type dispatchServer struct {
 func newDispatchServer(p *parts) *dispatchServer {
 	return &dispatchServer{
 		members: p.members, homes: p.homes, county: p.county, incidents: p.incidents, responders: p.responders, deliveries: p.deliveries,
-		submitter: p.submitter, tracker: p.tracker, watchBriefly: p.watchBriefly, views: p.views, now: p.now,
+		submitter: p.submitter, tracker: p.tracker, watchBriefly: p.watchBriefly, views: p.views, now: p.now, costs: p.costs,
 	}
 }
 
@@ -70,6 +71,7 @@ func (s *dispatchServer) routes(r *router) {
 	surplus := post("/v1/incidents/{id}/surplus", "send-surplus-home", "Send home people who are not needed", http.StatusAccepted, "incidents")
 	surplus.Description = surplusDoc
 	add(r, signedIn, surplus, s.sendHome)
+	add(r, signedIn, post("/v1/incidents/{id}/go-on", "go-on-calling", "Let an incident spend more than half of what was left", http.StatusNoContent, "incidents"), s.goOn)
 	way := get("/v1/way", "get-way", "Get a route by road and its travel time", "county")
 	way.Description = routeDoc
 	add(r, signedIn, way, s.route)
@@ -85,24 +87,37 @@ type candidatesOutput struct {
 		Lacks  []alerts.Need   `json:"lacks" doc:"unfilled rows of the run card, with the number missing"`
 		Nobody []alerts.Need   `json:"out_of_reach,omitempty" doc:"those of lacks for which nobody in reach is free"`
 		People []CandidateView `json:"people"`
+		Costs  []api.Cost      `json:"costs,omitempty" doc:"at the stations that text or call for the incident; only a post or centre knows those of others"`
 	}
 }
 
-func (s *dispatchServer) candidates(ctx context.Context, c *call, in *incidentInput) (*candidatesOutput, error) {
-	i, ok := s.incidents.Incident(in.ID)
+// dispatched returns an incident if the caller dispatches it.
+func (s *dispatchServer) dispatched(c *call, id alerts.IncidentID, toDo string) (*alerts.Incident, error) {
+	i, ok := s.incidents.Incident(id)
 	rules := s.county.Rules()
 	if !ok || rules.ClassOf(c.who.Subject, i) == "" {
 		return nil, unknownIncident()
 	}
 	if rules.May(c.who.Within(i.Raised.Place), alerts.Action(alerts.KindAssigned), i) != nil {
-		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may list candidates", "ask a dispatcher").At("path.id")
+		return nil, api.NewProblem(http.StatusForbidden, "forbidden", "only dispatchers of the incident may "+toDo, "ask a dispatcher").At("path.id")
+	}
+	return i, nil
+}
+
+func (s *dispatchServer) candidates(ctx context.Context, c *call, in *incidentInput) (*candidatesOutput, error) {
+	i, err := s.dispatched(c, in.ID, "list candidates")
+	if err != nil {
+		return nil, err
 	}
 	s.watchBriefly() // other stations report presence only while somebody needs it
-	all := s.candidatesFor(c.who.Subject, i)
+	all, rules := s.candidatesFor(c.who.Subject, i), s.county.Rules()
 	best, lacks := rules.RankCandidates(i, all, s.roadsTo(ctx, i))
 	out := &candidatesOutput{}
 	out.Body.Nobody = rules.OutOfReach(i, all)
 	out.Body.Wanted, out.Body.Coming, out.Body.Lacks = i.Raised.Wanted, i.Coming(), emptyIfNil(lacks)
+	if s.costs != nil {
+		out.Body.Costs = s.costs.Costs(i.ID)
+	}
 	out.Body.People = []CandidateView{}
 	for _, p := range best[:min(len(best), maxCandidates)] {
 		out.Body.People = append(out.Body.People, candidateView(p, s.responders.Responder(p.Person)))

@@ -46,6 +46,7 @@ type parts struct {
 
 	mapPreviews MapPreviews // nil: this station makes none
 	accessLog   accessLog   // nil: this station keeps none
+	costs       costs       // may be nil
 
 	// Alerts and websockets.
 	intake       intake.Intake

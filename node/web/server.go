@@ -71,6 +71,7 @@ type Config struct {
 	Maintenance   maintenance   // nil: no station can be looked into from here
 	Covered       CoveredStore  // nil: this station keeps no covered ground
 	Warnings      warnings      // nil: this station keeps no warnings
+	Costs         costs         // nil: this station knows of no texts or calls
 
 	AccessLog      accessLog      // nil: this station keeps no log of access
 	TrustedProxies []netip.Prefix // whose X-Forwarded-For is believed, besides this machine's
@@ -135,7 +136,7 @@ func New(cfg Config) *Server {
 		members: st, health: st, county: st, incidents: st, submitter: st, governor: st, photos: st, responders: st, deliveries: st,
 		signer: st, registry: st, maps: st, readLog: st, changes: noConfigChanges{}, history: cfg.History, phones: cfg.Phones, phrases: cfg.Phrases, bell: cfg.Bell,
 
-		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors, sources: rightSourcesOf(st), warnings: cfg.Warnings,
+		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors, sources: rightSourcesOf(st), warnings: cfg.Warnings, costs: cfg.Costs,
 
 		homes:    homes{st, cfg.Planned},
 		named:    cfg.Named,

@@ -223,6 +223,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/incidents/{id}/division":       {"", atDesk, none},
 		"GET /v1/incidents/{id}/roll":           {"", atDesk, none},
 		"GET /v1/incidents/{id}/candidates":     {"", atDesk, none},
+		"POST /v1/incidents/{id}/go-on":         {`{"ways":["sms"]}`, atDesk, none},
 		"POST /v1/incidents/{id}/surplus":       {`{"people":["x"]}`, atDesk, none},
 		"GET /v1/incidents/{id}/similar":        {"", inOffice, admins},
 		"GET /v1/incidents/{id}/test":           same("", overseer),

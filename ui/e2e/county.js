@@ -1,6 +1,6 @@
 // The demo county as a process of its own, on free ports and in a directory of its own.
 import { execFile, spawn } from 'node:child_process';
-import { access, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { access, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -55,6 +55,15 @@ export class County {
     const gone = new Promise((resolve) => this.#process.once('exit', resolve));
     this.#process.kill('SIGKILL');
     await gone;
+  }
+
+  /** Restarts the county with an unused daily budget of texts at its first station. */
+  async limitTexts(perDay) {
+    await this.kill();
+    const file = join(this.#dir, 'county', stations[0], 'station.yaml');
+    await writeFile(file, (await readFile(file, 'utf8')).replace(/^( +)sms: .*$/m, `$&\n$1sms_per_day: ${perDay}`));
+    await rm(join(this.#dir, 'county', stations[0], 'bell.json'), { force: true });
+    await this.begin();
   }
 
   /** The address of a page or route at a station. */

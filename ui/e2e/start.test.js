@@ -5,7 +5,8 @@ import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { County } from './county.js';
-import { select } from './desk.js';
+import { press, select } from './desk.js';
+import { onDuty } from './seats.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
 
@@ -189,4 +190,43 @@ test('the simulated basic phones get a text, answer it, and ring the station for
   await ren.getByText(/站点说/).waitFor();
   await desk.getByText(/东街 12 号|任秀英/).first().waitFor();
   assert.deepEqual(strangers, []);
+});
+
+test("a desk at another post reads what calling again costs, and goes on beyond half of the modem's texts", async () => {
+  const as = async (person) => {
+    const ask = async (path, body, token) => {
+      const headers = { 'Content-Type': 'application/json', Prefer: 'wait=10', ...(token && { Authorization: `Bearer ${token}` }) };
+      return (await fetch(county.at('hancun-post', path), { method: body ? 'POST' : 'GET', headers, body: JSON.stringify(body) })).json();
+    };
+    const { token } = await ask('/v1/session', { person });
+    return (path, body) => ask(path, body, token);
+  };
+  const [admin, li] = [await as('admin-yu'), await as('disp-li')];
+  for (const { id } of (await li('/v1/incidents')).incidents) await li(`/v1/incidents/${id}/events`, { kind: 'cancelled', reason: 'mistake' });
+  for (let n = 10; n < 40; n++) await admin('/v1/people', { name: `志愿者${n}`, phone: `199000001${n}`, home: 'zhangyong', grants: [{ role: 'volunteer' }] });
+  await county.limitTexts(52);
+
+  const page = await device(browser, { viewport: { width: 1366, height: 768 } }, strangers);
+  await county.enter(page, 'caojiawu-post', '/dispatch', 'disp-li');
+  await onDuty(page);
+  const { incident } = await li('/v1/alerts', { category: 'emergency', place: { lon: 116.4907, lat: 39.3157 } });
+  const texts = async () => (await li(`/v1/incidents/${incident}/candidates`)).costs?.find((c) => c.way === 'sms');
+  await select(page, /有人病了伤了/);
+  await until(async () => (await texts())?.left < 52);
+  await until(async () => (await texts()).left <= 52 - 20);
+  await press(page, '叫人');
+  const again = page.getByRole('dialog').getByRole('button', { name: /^没应答的.*约 3\d 条短信，今天还剩 \d+ 条。先叫 26 人/ });
+  await again.waitFor();
+  await shot(page, 'cost');
+  assert.deepEqual(await violations(page), []);
+  await again.click();
+
+  await until(async () => (await texts()).spent > 10);
+  const held = page.getByRole('status').filter({ hasText: /短信暂停：这件事已多发 26 条，今天还剩 \d+ 条/ });
+  await held.waitFor();
+  await shot(page, 'cost-held');
+  assert.deepEqual(await violations(page), []);
+  await held.getByRole('button', { name: '继续叫' }).click();
+  await until(async () => (await texts()).spent > 26);
+  await held.waitFor({ state: 'detached' });
 });

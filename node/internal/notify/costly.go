@@ -62,6 +62,18 @@ func (a *alarm) callsAgain(s summoned) bool {
 	})
 }
 
+// spareFirst keeps a wave's first people from counting as called again while nothing has been sent to them. Otherwise a desk
+// that calls again at once would have their first texts held.
+func (n *Notifier) spareFirst(a *alarm) {
+	nth, handed := map[int]int{}, func(st *step) bool { return !st.At.IsZero() }
+	for k, s := range a.summoned {
+		l := cmp.Or(n.ladders[ladderKey{a.ID, s.who.Person}], &ladder{})
+		if nth[s.owed]++; nth[s.owed] <= maxTexts && !slices.ContainsFunc(slices.Collect(maps.Values(l.Steps)), handed) {
+			a.summoned[k].owed = 0
+		}
+	}
+}
+
 // mayExtraLocked reports whether a way may take another extra. Ask only for a message that is due, and at every tick while it is:
 // the desk is shown a refusal.
 func (n *Notifier) mayExtraLocked(in alerts.IncidentID, way string) bool {

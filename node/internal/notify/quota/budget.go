@@ -25,7 +25,7 @@ type Budget struct {
 	Used    map[string]int `json:"used,omitempty"`    // by way, for all sources and for none
 	Charges []Charge       `json:"charges,omitempty"` // the part of Used that limited sources have spent
 
-	Extras map[alerts.IncidentID]map[string]Extra `json:"extras,omitempty"` // by way
+	Extras map[string]Extra `json:"extras,omitempty"` // by extraKey
 }
 
 // Charge is what one incident has cost its source on one way.

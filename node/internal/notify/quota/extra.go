@@ -2,6 +2,7 @@ package quota
 
 import (
 	"maps"
+	"strings"
 
 	"hivemesh/alerts"
 )
@@ -16,48 +17,42 @@ type Extra struct {
 	GoneOn bool `json:"gone_on,omitempty"` // a dispatcher has lifted the limit
 }
 
+func extraKey(way string, in alerts.IncidentID) string { return way + " " + string(in) }
+
 // Allows reports whether another extra may be sent.
 func (e Extra) Allows() bool { return e.GoneOn || e.Spent < e.Limit }
 
 // Begin fixes an incident's limit by what is left now, unless it has one today.
 func (b *Budget) Begin(way string, size int, in alerts.IncidentID) {
-	if _, begun := b.Extras[in][way]; begun {
-		return
-	}
 	if b.Extras == nil {
-		b.Extras = map[alerts.IncidentID]map[string]Extra{}
+		b.Extras = map[string]Extra{}
 	}
-	if b.Extras[in] == nil {
-		b.Extras[in] = map[string]Extra{}
+	if _, begun := b.Extras[extraKey(way, in)]; !begun {
+		b.Extras[extraKey(way, in)] = Extra{Limit: b.Left(way, size) * extraPercent / 100}
 	}
-	b.Extras[in][way] = Extra{Limit: b.Left(way, size) * extraPercent / 100}
 }
 
 // AddExtra adds to an account that has begun. The refund of a message of yesterday does not take it below 0.
 func (b *Budget) AddExtra(way string, in alerts.IncidentID, count int, goOn bool) {
-	if e, begun := b.Extras[in][way]; begun {
-		b.Extras[in][way] = Extra{e.Limit, max(e.Spent+count, 0), e.GoneOn || goOn}
+	if e, begun := b.Extras[extraKey(way, in)]; begun {
+		b.Extras[extraKey(way, in)] = Extra{e.Limit, max(e.Spent+count, 0), e.GoneOn || goOn}
 	}
 }
 
 // ExtraOf returns the joint account of an incident and those merged into it: two reports of one fire share one limit.
 func (b *Budget) ExtraOf(way string, i *alerts.Incident) Extra {
-	sum := b.Extras[i.ID][way]
+	sum := b.Extras[extraKey(way, i.ID)]
 	for _, m := range i.MergedIncidents {
-		e := b.Extras[m.ID][way]
+		e := b.Extras[extraKey(way, m.ID)]
 		sum = Extra{max(sum.Limit, e.Limit), sum.Spent + e.Spent, sum.GoneOn || e.GoneOn}
 	}
 	return sum
 }
 
-// DropExtras forgets the incidents that are over and have spent nothing. The others get no new limit by being reopened.
+// DropExtras forgets unused accounts of incidents that are over. The others get no new limit by being reopened.
 func (b *Budget) DropExtras(over func(alerts.IncidentID) bool) {
-	maps.DeleteFunc(b.Extras, func(in alerts.IncidentID, ways map[string]Extra) bool {
-		for _, e := range ways {
-			if e.Spent > 0 {
-				return false
-			}
-		}
-		return over(in)
+	maps.DeleteFunc(b.Extras, func(key string, e Extra) bool {
+		_, in, _ := strings.Cut(key, " ")
+		return e.Spent == 0 && over(alerts.IncidentID(in))
 	})
 }

@@ -3388,6 +3388,10 @@ export interface CandidateView {
 export interface CandidatesResponse {
   coming: number;
   /**
+   * at the stations that text or call for the incident; only a post or centre knows those of others
+   */
+  costs?: Cost[];
+  /**
    * unfilled rows of the run card, with the number missing
    */
   lacks: Need[];
@@ -3397,6 +3401,29 @@ export interface CandidatesResponse {
   out_of_reach?: Need[];
   people: CandidateView[];
   wanted: number;
+}
+export interface Cost {
+  /**
+   * how many more of those are sent before a dispatcher must go on
+   */
+  allowed: number;
+  /**
+   * some wait for that now
+   */
+  held?: boolean;
+  /**
+   * of today's budget
+   */
+  left: number;
+  /**
+   * today, on calling again and on calls beyond a wave's first 30
+   */
+  spent: number;
+  station: string;
+  /**
+   * call is the modem's
+   */
+  way: 'sms' | 'call' | 'line';
 }
 export interface CardText {
   do?: string;
@@ -4700,6 +4727,18 @@ export interface FormerPerson {
   home?: string;
   id: string;
   name: string;
+}
+export interface GoOnRequest {
+  /**
+   * of the held costs that came with the candidates; others are ignored
+   *
+   * @minItems 1
+   * @maxItems 3
+   */
+  ways:
+    | ['sms' | 'call' | 'line']
+    | ['sms' | 'call' | 'line', 'sms' | 'call' | 'line']
+    | ['sms' | 'call' | 'line', 'sms' | 'call' | 'line', 'sms' | 'call' | 'line'];
 }
 export interface Grid {
   id: string;

@@ -33,6 +33,7 @@ import type {
   ReadsResponse,
   RoleView,
   Coded,
+  Cost,
   Forecast,
   DeliveryRow,
   SessionBody,

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Shown } from '../../lib/api/api';
+  import type { Cost, Shown } from '../../lib/api/api';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { pointOf } from '../../lib/geo/geo';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -8,12 +8,13 @@
   import { ringWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Choice from './Choice.svelte';
+  import { againWords } from './costs';
   import { Forecaster } from './forecaster.svelte';
-  import { callsByName, toCallAgain } from './rung';
+  import { callsByName, silentOf, toCallAgain } from './rung';
   import { titleWords } from './titles';
 
   // Calls people: a ring that has not been called, or once more those who have not answered. One touch sends it.
-  const { desk, incident: i, close }: { desk: Desk; incident: Shown; close: () => void } = $props();
+  const { desk, incident: i, costs, close }: { desk: Desk; incident: Shown; costs: Cost[]; close: () => void } = $props();
 
   /** Rings in metres for categories without their own: 1, 3 and 8 km and the whole county. */
   const county = 1e6;
@@ -34,6 +35,7 @@
   const wider = $derived((category?.rings ?? usual).filter((r) => r > widest));
   const silent = $derived(i.alarm.open ? toCallAgain(desk.county, i) : []);
   const names = $derived(silent.slice(0, mostNamed).map((id) => desk.county.nameOf(id)).join(say('village.and')) + (silent.length > mostNamed ? '…' : ''));
+  const cost = $derived(againWords(costs, silentOf(desk.county, i).filter((p) => silent.includes(p.person)), i.grade));
 
   const point = $derived(pointOf(i.place));
   const query = $derived(point && !form.skill ? `category=${i.category}&lon=${point.lon}&lat=${point.lat}&wide=${form.wide}` : '');
@@ -75,7 +77,7 @@
       {#each wider.length ? wider : [county] as ring, k (ring)}
         <Choice label={say('call.ring', { ring: ringWords(ring) })} first={k === 0} choose={() => callRing(ring)}>{forecast.ringWords(ring)}</Choice>
       {/each}
-      {#if silent.length && !form.skill}<Choice label={say('call.silent', { n: silent.length })} choose={callAgain}>{names}</Choice>{/if}
+      {#if silent.length && !form.skill}<Choice label={say('call.silent', { n: silent.length })} choose={callAgain}>{names}{#each cost as words, k (k)}<br /><b>{words}</b>{/each}</Choice>{/if}
     </div>
     {#if query}<p class="quiet"><small>{widest ? say('call.counted') : ''} {forecast.basisWords}</small></p>{/if}
   </form>

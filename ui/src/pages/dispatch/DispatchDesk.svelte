@@ -116,9 +116,9 @@
     if (desk.feed.state === 'up') void desk.county.loadWaiting(desk.client).catch(() => undefined);
   });
 
-  // The candidates depend on who responds to this incident and to others.
+  // The candidates depend on who responds to this incident and to others. The costs come with them, and must be fresh for 叫人.
   const sends = $derived(chosen && !isClosed(chosen) && may(chosen, 'assigned') ? chosen.id : '');
-  const moves = $derived(`${chosen?.coming} ${chosen?.assigned?.length} ${chosen?.answers?.length} ${chosen?.grade} ${chosen?.corrected_at}`);
+  const moves = $derived(`${chosen?.coming} ${chosen?.assigned?.length} ${chosen?.answers?.length} ${chosen?.grade} ${chosen?.corrected_at} ${actions.dialog === 'wave'}`);
   $effect(() => {
     void moves;
     return sends ? poller.follow(sends) : undefined;

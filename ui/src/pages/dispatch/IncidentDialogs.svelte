@@ -49,7 +49,7 @@
 {:else if dialog === 'assign'}
   <AssignDialog {desk} incident={i} {candidates} {send} {close} />
 {:else if dialog === 'wave'}
-  <CallDialog {desk} incident={i} {close} />
+  <CallDialog {desk} incident={i} costs={candidates?.costs ?? []} {close} />
 {:else if dialog === 'deliveries'}
   <Dialog title={say('delivery.title')} {close}><DeliveryTable {desk} incident={i} /></Dialog>
 {:else if dialog === 'edit'}

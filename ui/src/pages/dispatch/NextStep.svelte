@@ -13,6 +13,7 @@
   import ActionButtons from './ActionButtons.svelte';
   import CancelAsked from './CancelAsked.svelte';
   import ConclusionCard from './ConclusionCard.svelte';
+  import CostHeld from './CostHeld.svelte';
   import Held from './Held.svelte';
   import LastSlip from './LastSlip.svelte';
   import Pending from './Pending.svelte';
@@ -48,6 +49,7 @@
   const actions = $derived(actionButtons(i, category, { rings, elsewhere: desk.county.otherCells(i.cell).length > 0, undoes: Boolean(slip) }));
   const takes = $derived(actions.more.some((b) => b.does === 'take'));
   const ready = $derived((candidates?.people ?? []).filter((p) => isProposed(p, i) && isReady(p)));
+  const held = $derived(i.alarm.open ? (candidates?.costs ?? []).filter((c) => c.held) : []);
   /** The required step that can be recorded now. */
   const due = $derived(
     missingSteps(i, category).map((row) => nextPossibleStep(i, category, row)).find((row) => may(i, 'stepped') && isAllowedFor(row, desk.session.person?.roles)),
@@ -115,6 +117,7 @@
 {/if}
 {#if questions.length > 1}<button type="button" class="plain other" onclick={() => turn++}>{say('desk.next.other', { n: questions.length - 1 })} ›</button>{/if}
 <ActionButtons {desk} incident={i} {map} near={besides(actions.near)} more={besides(actions.more)} {filled} {act} />
+{#if held.length}<CostHeld {desk} id={i.id} {held} />{/if}
 <LastSlip {desk} incident={i} {slip} />
 <Pending {desk} incident={i} />
 

@@ -50,7 +50,7 @@ export function toCallAgain(county: County, i: Shown): string[] {
 }
 
 /** A wave names at most so many people, as alerts.maxTo. */
-const mostNamed = 20;
+export const mostNamed = 20;
 
 /** The waves that call these people by name: their devices sound once more. */
 export function callsByName({ waves }: Pick<Shown, 'waves'>, people: string[]): Extract<Action, { kind: 'wave' }>[] {
