@@ -33,7 +33,6 @@ import type {
   ReadsResponse,
   RoleView,
   Coded,
-  Cost,
   Forecast,
   DeliveryRow,
   SessionBody,
@@ -58,7 +57,7 @@ import type {
 
 export type { Action, AlarmFrame, Card, ClientFrame, Description, Dropped, DueView, EventResponse, Evidence, Grant, Grid as GridInfo, HandoverIncident, Kept, Landmark, Outline, Point, ServerFrame, Submitted, TallyView as Tally, Text, Unit } from './api.gen';
 
-export type { ShownConversation as Conversation, ShownHandler as Handler, ShownLetter as Letter, ShownProgress as Progress } from './api.gen';
+export type { Cost, ShownConversation as Conversation, ShownHandler as Handler, ShownLetter as Letter, ShownProgress as Progress } from './api.gen';
 
 export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
 
