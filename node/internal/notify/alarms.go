@@ -199,7 +199,6 @@ func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 		}
 	}
 	a.summoned = kept
-	n.spareFirst(a)
 }
 
 func trueFirst(a, b bool) int {

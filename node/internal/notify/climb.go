@@ -32,7 +32,7 @@ type climb struct {
 	alarm   *alarm
 	now     time.Time
 	others  standing
-	taken   map[[2]string]int // by way and summons: places that are used or reserved
+	taken   map[string]int // by placeOf: places that are used or reserved
 	numbers map[string]alerts.PersonID
 	rows    []api.DeliveryUpdate
 	afar    []*owed // further people who are not of the incident's village
@@ -43,17 +43,14 @@ func (n *Notifier) climbLocked(a *alarm, now time.Time) {
 	if len(a.summoned) == 0 {
 		return
 	}
-	c := &climb{Notifier: n, alarm: a, now: now, others: n.standingLocked(a.Incident, now), taken: map[[2]string]int{}, numbers: map[string]alerts.PersonID{}}
+	c := &climb{Notifier: n, alarm: a, now: now, others: n.standingLocked(a.Incident, now), taken: map[string]int{}, numbers: map[string]alerts.PersonID{}}
 	for _, l := range n.ladders {
 		if l.Incident != a.ID || isPlace(l.Person) {
 			continue
 		}
-		for way, st := range l.Steps {
-			if st.Summons != "" && !st.ByLine {
-				c.taken[[2]string{way, st.Summons}]++
-			}
-			if st.Summons != "" && way == api.ByCall && !st.Further {
-				c.taken[[2]string{byLine, st.Summons}]++
+		for _, st := range l.Steps {
+			for _, place := range st.Places {
+				c.taken[place]++
 			}
 		}
 	}
@@ -123,17 +120,18 @@ func (c *climb) person(s summoned, age time.Duration, whyNot string) {
 // try owes a person a summons by a way, or tells the desk why not. The way takes most people of a wave; the line's others are
 // further people. try reports whether that way has dealt with it: it has it, will get it, or withholds it from all ways that send texts.
 func (c *climb) try(s summoned, name, whyNot string, most int) bool {
-	w, k, place := c.way(name), ladderKey{c.alarm.ID, s.who.Person}, [2]string{name, bell.Key(s.Summons)}
+	w, k, place := c.way(name), ladderKey{c.alarm.ID, s.who.Person}, placeOf(name, bell.Key(s.Summons))
 	step, held := w.step(), ""
-	failed := c.ladders[k].took(step, s.Summons) != nil // it has its place, and the desk knows
-	beyond := !failed && c.taken[place] >= most
+	failed := c.ladders[k].took(step, s.Summons) != nil // and the desk knows
+	placed := c.ladders[k].hasPlace(step, place)
+	beyond := !placed && c.taken[place] >= most
 	first := s.overall < most && !c.ladders[k].hadOne(step) // calling again does not set back who still waits for his first
 	price := c.costOf(s, beyond, first)
 	switch {
 	case c.hasLocked(k, step, s.Summons), c.sentElsewhere(c.alarm.Incident, s, step):
 		return true
 	case whyNot != "":
-	case c.alarm.isAlike(s.who.Person, step, s.Summons) && !failed:
+	case c.alarm.isAlike(s.who.Person, step, s.Summons) && !placed:
 		held = api.BellAlike
 		c.taken[place]++ // or each of ten alarms would take the next twenty people
 	case beyond && name != byLine:
@@ -152,8 +150,10 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 		}
 		return false
 	}
-	if !failed {
+	if !placed {
 		c.taken[place]++
+	}
+	if !failed {
 		c.explain(s, step, api.BellWaiting)
 	}
 	o := c.summonsLocked(w, c.alarm, s.who.Person, s.Summons, price, func(l *ladder) string { return c.summonsTextLocked(step, c.alarm.Incident, l, s) })

@@ -44,7 +44,7 @@ func (c *climb) chooseCall(s summoned, age time.Duration, whyNot string, byModem
 
 // call owes a call by the line or the modem, or keeps a place for it, so that nobody further away takes that.
 func (c *climb) call(s summoned, way, whyNot string, due bool) {
-	k, place, most := ladderKey{c.alarm.ID, s.who.Person}, [2]string{way, bell.Key(s.Summons)}, maxCalls
+	k, place, most := ladderKey{c.alarm.ID, s.who.Person}, placeOf(way, bell.Key(s.Summons)), maxCalls
 	if way == byLine {
 		most = maxLineCalls
 	}
@@ -54,7 +54,7 @@ func (c *climb) call(s summoned, way, whyNot string, due bool) {
 		c.taken[place]++
 	case begun, due:
 		c.try(s, way, whyNot, most)
-	case whyNot == "":
+	case whyNot == "" && !c.ladders[k].hasPlace(api.ByCall, place):
 		c.taken[place]++
 	}
 }

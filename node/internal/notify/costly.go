@@ -54,24 +54,12 @@ type costs struct {
 	refused map[costKey]bool // since the last tick; under Notifier.mu
 }
 
-// callsAgain reports whether a wave names somebody whom an earlier one had summoned, other than a station's for the run card.
+// callsAgain reports whether a desk's wave names somebody whom an earlier one had summoned.
 // A wave that takes back an end does not count: its people were told to go home.
 func (a *alarm) callsAgain(s summoned) bool {
 	return s.Event.IsZero() && s.owed > 0 && s.owed < s.Wave && slices.ContainsFunc(a.Waves, func(w alerts.Wave) bool {
-		return w.Number == s.Wave && len(w.To) > 0 && (w.By != "" || !s.first)
+		return w.Number == s.Wave && len(w.To) > 0 && w.By != ""
 	})
-}
-
-// spareFirst keeps a wave's first people from counting as called again while nothing has been sent to them. Otherwise a desk
-// that calls again at once would have their first texts held.
-func (n *Notifier) spareFirst(a *alarm) {
-	nth, handed := map[int]int{}, func(st *step) bool { return !st.At.IsZero() }
-	for k, s := range a.summoned {
-		l := cmp.Or(n.ladders[ladderKey{a.ID, s.who.Person}], &ladder{})
-		if nth[s.owed]++; nth[s.owed] <= maxTexts && !slices.ContainsFunc(slices.Collect(maps.Values(l.Steps)), handed) {
-			a.summoned[k].owed = 0
-		}
-	}
 }
 
 // mayExtraLocked reports whether a way may take another extra. Ask only for a message that is due, and at every tick while it is:

@@ -123,7 +123,7 @@ func TestASpentHalfHoldsNoFirstTextAndNoEnd(t *testing.T) {
 	})
 }
 
-func TestWhomAStationNamesForTheRunCardIsNotCalledAgain(t *testing.T) {
+func TestWhomAStationNamesIsNotCalledAgain(t *testing.T) {
 	to := []alerts.PersonID{"a"}
 	a := &alarm{Incident: &alerts.Incident{Waves: []alerts.Wave{{Number: 1}, {Number: 2, To: to}, {Number: 3, To: to, By: "disp-li"}}}}
 	for _, c := range []struct {
@@ -132,7 +132,7 @@ func TestWhomAStationNamesForTheRunCardIsNotCalledAgain(t *testing.T) {
 		first, want bool
 	}{
 		{"named for the run card", 2, 1, true, false},
-		{"named since too few are coming", 2, 1, false, true},
+		{"named since too few are coming", 2, 1, false, false},
 		{"named by the desk, and of use to the run card", 3, 1, true, true},
 		{"named by the desk, outside the ring", 3, 3, false, false},
 	} {

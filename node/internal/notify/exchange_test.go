@@ -150,7 +150,7 @@ func TestCallingAgainSetsBackNobodyWhoWaitsForHisFirstCall(t *testing.T) {
 		p.wait(dialled)
 		n.send().wait(35 * time.Second)
 		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, To: ids})
-		p.hears(100*time.Second, "aaawW")
+		p.hears(100*time.Second, "aaaW")
 	})
 }
 
@@ -165,6 +165,20 @@ func TestBeyondTheFirstThirtyTheIncidentsOwnVillageIsCalledFirst(t *testing.T) {
 		p.lineCalls(dialled, 31, 31)
 		p.wasSaid("vol-gao", fireCall)
 		p.lineCalls(2*time.Minute, 33, 0)
+	})
+}
+
+func TestFurtherCallsStopAtHalfAndCallingAgainFreesNoPlace(t *testing.T) {
+	withALine(t, 30, "", func(p *post, _ *gateway) {
+		p.settings.SIP.CallsPerDay = new(100)
+		ids := p.volunteers(99)
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(dialled)
+		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, To: ids[:20]})
+		p.lineCalls(5*time.Minute, maxLineCalls+50, 0)
+		p.deskSees(in, ids[98], api.BellCostly)
+		p.notifier.GoOn(in, roomtest.Post, byLine)
+		p.lineCalls(5*time.Second, 100, 20)
 	})
 }
 

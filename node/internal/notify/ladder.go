@@ -3,6 +3,7 @@ package notify
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -46,7 +47,8 @@ type step struct {
 	// Inherited says that he was sent no summons of this alarm, but one of an alike alarm that has ended.
 	Inherited bool `json:"inherited,omitempty"`
 	ByLine    bool `json:"by_line,omitempty"` // the call was the line's, not the modem's
-	Further   bool `json:"further,omitempty"` // it has no place among its wave's first calls
+	// Places has his places among the first people of waves; see placeOf. A later summons does not free them.
+	Places []string `json:"places,omitempty"`
 
 	wave       int       // of that summons
 	redialAt   time.Time // see lineFailed
@@ -81,6 +83,24 @@ func (l *ladder) took(way string, s alerts.Summons) *step {
 		return nil
 	}
 	return l.Steps[way]
+}
+
+// placeOf names the first places that a way has for a summons.
+func placeOf(way, summons string) string { return way + " " + summons }
+
+// keepPlace gives a step a place. A modem's call counts among the line's first too.
+func (st *step) keepPlace(way, summons string) {
+	if !slices.Contains(st.Places, placeOf(way, summons)) {
+		st.Places = append(st.Places, placeOf(way, summons))
+	}
+	if way == api.ByCall {
+		st.keepPlace(byLine, summons)
+	}
+}
+
+// hasPlace reports whether a ladder keeps a place. l may be nil.
+func (l *ladder) hasPlace(way, place string) bool {
+	return l != nil && l.Steps[way] != nil && slices.Contains(l.Steps[way].Places, place)
 }
 
 // hadOne reports whether a way has begun any summons. l may be nil.
@@ -122,7 +142,10 @@ func (n *Notifier) summonsLocked(w *way, a *alarm, who alerts.PersonID, s alerts
 			st.At = time.Now()
 		}
 		st.Summons, st.wave, st.Sent, st.Inherited, st.endsMissed, st.endAgainAt = bell.Key(s), s.Wave, false, false, 0, time.Time{}
-		st.Support, st.ByLine, st.Further = st.Support || s.Support, w.name == byLine, o.cost.further
+		st.Support, st.ByLine = st.Support || s.Support, w.name == byLine
+		if !c.further {
+			st.keepPlace(w.name, bell.Key(s))
+		}
 		if w.calls {
 			l.CalledAt = time.Now()
 		} else if w.name != byLoudspeaker {

@@ -47,6 +47,10 @@ func (n *Notifier) loadLocked() {
 				delete(l.Steps, way)
 			} else if !st.Sent {
 				st.Summons = "" // it was being sent
+			} else if st.Places == nil && st.ByLine { // an older program has kept none
+				st.keepPlace(byLine, st.Summons)
+			} else if st.Places == nil {
+				st.keepPlace(way, st.Summons)
 			}
 		}
 		n.ladders[l.ladderKey] = l
