@@ -65,14 +65,19 @@ rules: ""
 #   # A modem with AT commands, for texts and calls: auto for the supported USB module that is plugged in, or its port in
 #   # /dev/serial/by-id. Numbers come from the register. An admin can set sms and loudspeaker on the stations page.
 #   sms: auto
-#   # The most that its SIM card sends in a day.
+#   # The county's budget for this modem, from midnight to midnight.
 #   sms_per_day: 200
 #   calls_per_day: 30
+#   # The operator's limit on the SIM card's texts, in any 60 minutes and any 24 hours. A long text counts as one: set lower
+#   # figures if the operator counts its parts. Unless it is set, card_per_day is 1000, or sms_per_day if that is higher.
+#   card_per_hour: 200
+#   card_per_day: 1000
 #   # A warning's own budget: texts, and as many calls by the modem. /manual/warnings explains it.
 #   per_warning: 600
 #   # The police post's duty telephone: texted and called when an alarm that was raised here reaches no post.
 #   duty_number: "0316 6620110"
-#   # A PBX or voice gateway that makes many calls at once; only at police posts and centres. /manual/line has all its keys.
+#   # A PBX or voice gateway that makes many calls at once; only at police posts and centres. /manual/station has all its keys.
+#   # Put this station's address on the gateway's allow list.
 #   sip: {gateway: 192.168.1.20, lines: 30, calls_per_day: 300, per_warning: 3000}
 #   # Numbers that replace the register's; only at police posts and centres, readable by the station alone (0600).
 #   # List each person at one station only, with webhook (a name that the receiver knows), sms (a number) or both.
@@ -82,6 +87,7 @@ rules: ""
 #   contacts: /etc/hive/contacts.yaml
 #   # An https address that receives each message as JSON, signed as Standard Webhooks define it, and a file with the
 #   # secret: whsec_ and a key in base64. It gets those whom contacts sends there, and those whom no modem has texted.
+#   # Requests also carry Hive-Signature: sha256= and the hexadecimal HMAC-SHA256 of Hive-Time, a full stop and the body.
 #   webhook: https://sms.example.org/hive
 #   webhook_secret: /etc/hive/webhook.secret
 #   # Files with the address of a group's robot in 企业微信, 钉钉 or 飞书, and on a second line its signing secret.
