@@ -32,6 +32,7 @@ type alarm struct {
 	seen     map[string]time.Time // when this station first saw each summons
 	summoned []summoned           // those who matter most first
 	homes    map[alerts.StationID]bool
+	there    map[alerts.StationID]bool // see livesThere
 	lookedAt time.Time
 
 	source quota.Source       // that pays for it; none once it is confirmed
@@ -42,12 +43,16 @@ type alarm struct {
 // summoned is a person who has not answered, and whose number this station may hold.
 type summoned struct {
 	alerts.Summons
-	who    alerts.Listener
-	metres float64
-	wanted bool // although others are coming
-	first  bool // fills a gap of the run card
-	nth    int  // in his wave, from 0
+	who     alerts.Listener
+	metres  float64
+	wanted  bool // although others are coming
+	first   bool // fills a gap of the run card
+	overall int  // among all who are summoned, from 0
+	nth     int  // in his wave, from 0
+	owed    int  // the first wave that was meant for him, if he is called by name
 }
+
+func (s summoned) forRunCard() bool { return s.ByName && s.first }
 
 // urgent reports whether the waves of an incident ring telephones. Any incident rings for an assignment or a call for support.
 func urgent(i *alerts.Incident) bool { return i.AlarmOpen() && i.Grade <= alerts.Grade2 }
@@ -164,7 +169,7 @@ func (n *Notifier) assigned(i *alerts.Incident, at *presence.Whereabouts) []pers
 func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 	rules, countyTime := n.bell.County.Rules(), n.bell.Now()
 	wanted := rules.Wanted(a.Incident, n.bell.Listener)
-	a.summoned, a.lookedAt = nil, now
+	a.summoned, a.there, a.lookedAt = nil, map[alerts.StationID]bool{}, now
 	for _, p := range among {
 		s, ok := rules.SummonsFor(a.Incident, p.who, countyTime)
 		if !ok || s.Event.IsZero() && !urgent(a.Incident) {
@@ -172,6 +177,9 @@ func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 		}
 		one := summoned{Summons: s, who: p.who, metres: math.MaxFloat64}
 		one.who.Home, a.homes[p.home] = p.home, true
+		if s.ByName {
+			one.owed = rules.OwedWave(a.Incident, p.who)
+		}
 		one.wanted, one.first = wanted(p.who)
 		one.wanted = one.wanted || s.ByName || s.ByDesk || s.Support
 		if to := a.Raised.Place.Point; p.who.At != nil && to != nil {
@@ -186,7 +194,7 @@ func (n *Notifier) look(a *alarm, among []person, now time.Time) {
 	count, kept := map[alerts.Summons]int{}, []summoned(nil)
 	for _, s := range a.summoned {
 		wave := alerts.Summons{Wave: s.Wave, Event: s.Event}
-		if s.nth = count[wave]; s.nth < maxPerWave {
+		if s.overall, s.nth = len(kept), count[wave]; s.nth < maxPerWave {
 			count[wave], kept = s.nth+1, append(kept, s)
 		}
 	}

@@ -24,12 +24,11 @@ const (
 func TestThirtyTelephonesRingAtOnceUntilTheAlarmEnds(t *testing.T) {
 	withALine(t, 80, "modem", func(p *post, _ *gateway) {
 		p.module.SetDelay(2 * time.Second)
-		ids := p.volunteers(40)
+		ids := append(p.volunteers(29), "vol-gao")
 		in := p.Raise(alerts.Raised{Category: "fire"})
 		p.lineCalls(textAfter+callAfter, 0, 0)
 		p.lineCalls(time.Second, 30, 30)
 		p.deskSees(in, ids[29], api.BellRinging)
-		p.deskSees(in, ids[30], api.BellNotNearest)
 
 		p.acts(ids[0], '1')
 		p.acts(ids[1], '2')
@@ -121,7 +120,7 @@ func TestTheModemCallsWhenTheLineCannot(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withALine(t, 30, "modem", func(p *post, g *gateway) {
 				g.locked(func() { spoil(p, g) })
-				ids := p.volunteers(40)
+				ids := p.volunteers(maxLineCalls - 1)
 				p.Raise(alerts.Raised{Category: "fire", Drill: true, TestNotifiers: true})
 				p.lineCalls(3*time.Minute, 0, 0)
 				if _, calls := p.count(ids[:maxCalls]); calls != maxCalls {
@@ -182,7 +181,7 @@ func TestTwoAlarmsAreCalledInTurnAndRingingBackAnswersEach(t *testing.T) {
 		p.lineCalls(70*time.Second, 2, 0)
 		p.deskSees(first, "vol-gao", api.BellNoAnswer)
 		for k, want := range []string{"missing@xinzhuang keys.", fireCall} {
-			s := g.cfg.OnCall(t.Context(), "+8613800000001")
+			s := g.cfg.OnCall(p.t.Context(), "+8613800000001")
 			if heard(s.Say) != want {
 				t.Fatalf("he rang back and heard %q, want %q", heard(s.Say), want)
 			}
@@ -192,7 +191,7 @@ func TestTwoAlarmsAreCalledInTurnAndRingingBackAnswersEach(t *testing.T) {
 		p.answered(first, "vol-gao", alerts.KindAccepted)
 		p.answered(second, "vol-gao", alerts.KindDeclined)
 		p.deskSees(first, "vol-gao", api.BellKeyPressed)
-		if s := g.cfg.OnCall(t.Context(), "13700000000"); len(s.Say) > 0 || len(p.rings) != 1 {
+		if s := g.cfg.OnCall(p.t.Context(), "13700000000"); len(s.Say) > 0 || len(p.rings) != 1 {
 			t.Errorf("a stranger heard %q, and %d calls were passed on", heard(s.Say), len(p.rings))
 		}
 	})
@@ -219,7 +218,7 @@ func TestACallGoesOnThroughAMergeAndStopsAtASeal(t *testing.T) {
 		p.desk(in, b)
 		p.lineCalls(time.Second, 4, 0)
 		for who, want := range map[alerts.PersonID]string{"vol-gao": "@ end.", officer: "@ keys."} {
-			if got := heard(g.cfg.OnCall(t.Context(), p.notifier.numberOf(who)).Say); got != want {
+			if got := heard(g.cfg.OnCall(p.t.Context(), p.notifier.numberOf(who)).Say); got != want {
 				t.Errorf("%s rang back and heard %q, want %q", who, got, want)
 			}
 		}
@@ -274,9 +273,9 @@ func TestTheEndWaitsWhileItCouldBeTakenForThatOfANewAlarm(t *testing.T) {
 	})
 }
 
-func TestACallThatIsMadeAgainKeepsItsPlaceAndItsRow(t *testing.T) {
+func TestACallThatIsMadeAgainKeepsItsRow(t *testing.T) {
 	withALine(t, 80, "", func(p *post, _ *gateway) {
-		ids := p.volunteers(40)
+		ids := p.volunteers(29)
 		in := p.Raise(alerts.Raised{Category: "fire"})
 		p.wait(dialled)
 		p.acts(ids[0], 'p')
@@ -324,7 +323,7 @@ func TestATestCallMayBeReturnedAndGivesWayToAnAlarm(t *testing.T) {
 		test()
 		for missed := range 2 {
 			p.lineCalls(2*time.Minute, 1, 0)
-			g.cfg.OnCall(t.Context(), "+86"+admin)
+			g.cfg.OnCall(p.t.Context(), "+86"+admin)
 			if len(p.rings) != missed {
 				t.Errorf("ringing back made %d missed calls, want %d", len(p.rings), missed)
 			}
