@@ -54,11 +54,11 @@ type costs struct {
 	refused map[costKey]bool // since the last tick; under Notifier.mu
 }
 
-// callsAgain reports whether a wave names somebody whom an earlier one had summoned, other than a station's for the run card.
+// callsAgain reports whether a desk's wave names somebody whom an earlier one had summoned.
 // A wave that takes back an end does not count: its people were told to go home.
 func (a *alarm) callsAgain(s summoned) bool {
 	return s.Event.IsZero() && s.owed > 0 && s.owed < s.Wave && slices.ContainsFunc(a.Waves, func(w alerts.Wave) bool {
-		return w.Number == s.Wave && len(w.To) > 0 && (w.By != "" || !s.first)
+		return w.Number == s.Wave && len(w.To) > 0 && w.By != ""
 	})
 }
 
