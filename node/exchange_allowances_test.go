@@ -168,7 +168,7 @@ func (n *night) checkBudgets() {
 	unconfirmed := 0
 	for _, a := range n.alarms {
 		left := budget - count(n.watch.summonses, func(c *alarmCall) bool { return c.whole() && c.confirmed && c.ended.Before(a.seen) })
-		costly := count(a.calls, func(c *alarmCall) bool { return c.whole() && (!c.first || a.again[c.wave]) })
+		costly := count(a.calls, func(c *alarmCall) bool { return c.whole() && (!c.first || c.again) })
 		if costly > (left+1)/2 {
 			n.broke(allowances, "the %s has made %d calls again or to further people; at most %d were left when it began", a.about, costly, left)
 		}

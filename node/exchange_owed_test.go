@@ -56,7 +56,7 @@ type alarmCall struct {
 	wave      int
 	confirmed bool
 	first     bool // among its wave's firstCalls
-	again     bool // he has had one before, and the run card does not need him
+	again     bool // the desk has asked for it, and he has had one before
 }
 
 // lineWatch is what has been seen of the line and the modem.
@@ -165,7 +165,7 @@ func (n *night) noteSummons(c *lineCall) {
 	call := &alarmCall{lineCall: c, wave: a.waveOf[n.people[c.to]], confirmed: !a.Unconfirmed()}
 	call.first = count(a.calls, func(o *alarmCall) bool { return o.wave == call.wave && o.whole() }) < firstCalls
 	had := slices.ContainsFunc(a.calls, func(o *alarmCall) bool { return o.to == c.to && o.whole() })
-	call.again = had && (a.again[call.wave] || n.people[c.to].role != alerts.Officer)
+	call.again = had && a.again[call.wave]
 	a.calls, n.watch.summonses = append(a.calls, call), append(n.watch.summonses, call)
 }
 
