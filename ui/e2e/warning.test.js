@@ -5,12 +5,13 @@ import { test } from 'node:test';
 import { violations } from './axe.js';
 import { agree, password } from './enrol.js';
 import { front, raise } from './front.js';
+import { connectLine } from './gateway.js';
 import { assertFrame } from './inview.js';
 import { inSmallCounty, narrow, onDuty } from './seats.js';
 import { shot } from './shots.js';
 
 const order = '早上 6 点前，全村转移到安置点。不要走河堤。';
-const sun = '19900000042';
+const callers = { 孙有福: '13900001003', 赵满仓: '13900001004' };
 const largeText = { width: 277, height: 492 };
 
 const button = (within, name) => within.getByRole('button', { name, exact: typeof name === 'string' });
@@ -43,37 +44,35 @@ async function passOn(desk) {
   await button(form, '发出预警').click();
 }
 
-/** A villager texts about the dike and about the road, and the desk, which shows the roll, deals with both. end ends the warning. */
-async function takeReplies(county, desk, end) {
-  const url = county.at('hancun-post', `/v1/demo/phones/${sun}`).replace(/^https:\/\/[^:]+/, 'http://127.0.0.1');
-  const texts = (text) => fetch(url, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ do: 'send', text }) });
+/** Two villagers ring, and the desk, which shows the roll, deals with both. end ends the warning. */
+async function takeReplies(rings, desk, end) {
   const replies = desk.getByRole('region', { name: '村里来话' });
-  const reply = (words) => replies.getByRole('listitem').filter({ hasText: words });
-  for (const text of ['河堤漏水了，快派人来', '村东的路淹了，车过不去，只能绕北边的小桥走', '村东的路淹了，车过不去，只能绕北边的小桥走']) assert.ok((await texts(text)).ok);
-  await replies.getByText('3 条来话没读').waitFor();
+  const reply = (name) => replies.getByRole('listitem').filter({ hasText: name });
+  for (const [k, name] of ['孙有福', '赵满仓', '赵满仓'].entries()) {
+    rings(callers[name]);
+    await replies.getByText(`${k + 1} 条来话没读`).waitFor();
+  }
   await sounds(desk, 'unread');
-  await reply('路淹了').getByText(/共 2 次/).waitFor();
-  assert.equal(await reply('河堤').getByRole('link').getAttribute('href'), `tel:${sun}`);
+  await reply('赵满仓').getByText(/共 2 次/).waitFor();
+  assert.equal(await reply('孙有福').getByRole('link').getAttribute('href'), `tel:${callers.孙有福}`);
   await shot(desk, 'replies');
   assert.deepEqual(await violations(desk), []);
 
-  await button(reply('河堤'), '转为警情 张永村').click();
-  const incident = desk.getByRole('region', { name: '警情详情' });
-  await incident.getByText(/河堤漏水了/).first().waitFor();
-  await incident.getByRole('link', { name: /^回电 199/ }).waitFor();
+  await button(reply('孙有福'), '转为警情 辛屯村').click();
+  await desk.getByRole('region', { name: '警情详情' }).getByRole('link', { name: '回电 139 0000 1003' }).waitFor();
   await shot(desk, 'reply-incident');
 
   // The end of the warning hides no unread reply, and one that was read stays with its village.
   await end();
   await button(desk, /已解除.*2 条来话没读/).click();
-  await desk.mouse.move(0, 0);
   await replies.getByText('读过的来话').click();
-  await button(reply('河堤'), '看警情 张永村').waitFor();
+  await button(reply('孙有福'), '看警情 辛屯村').waitFor();
   await shot(desk, 'replies-ended');
-  await button(desk, /^张永村/).click();
-  await desk.getByRole('dialog').getByText(/河堤漏水了/).waitFor();
+  await desk.getByRole('searchbox').fill('辛屯');
+  await button(desk, /^辛屯村/).first().click();
+  await desk.getByRole('dialog').getByText('孙有福').waitFor();
   await shot(desk, 'replies-village');
-  await button(desk.getByRole('dialog'), '知道了 张永村').click();
+  await button(desk.getByRole('dialog'), '知道了 辛屯村').click();
 }
 
 inSmallCounty((seats) => {
@@ -210,9 +209,9 @@ inSmallCounty((seats) => {
     for (const i of (await (await county.as()).get('/v1/incidents')).incidents) {
       await (await county.as('township-qi')).post(`/v1/incidents/${i.id}/events`, { kind: 'stood_down' });
     }
-    await (await county.as()).post('/v1/people', { name: '孙有福', home: 'zhangyong', grants: [{ role: 'volunteer' }], phone: sun });
+    for (const [name, phone] of Object.entries(callers)) await (await county.as()).post('/v1/people', { name, phone, home: 'xinzhuang', grants: [{ role: 'volunteer' }] });
     await county.goAhead(week);
-    await county.configure('hancun-post', 'demo: true\ncarriers:\n  sms: simulated\n');
+    const rings = await connectLine(county, 'hancun-post');
     await asksPassword.waitFor();
     await desk.reload();
     await onDuty(desk);
@@ -230,8 +229,11 @@ inSmallCounty((seats) => {
     await button(desk, /洪水红色预警.*没叫应/).click();
     await desk.getByRole('main', { name: '叫应名单' }).getByText('1 个村已收到', { exact: true }).waitFor();
     await shot(desk, 'aged-roll');
-    await takeReplies(county, desk, () => qi.post(`/v1/warnings/${sent.id}/steps`, { step: 'end', version: sent.version }));
+    await takeReplies(rings, desk, () => qi.post(`/v1/warnings/${sent.id}/steps`, { step: 'end', version: sent.version }));
     await asksPassword.waitFor();
+    const made = (await qi.get('/v1/incidents?open=true')).incidents.filter((i) => i.category === 'other');
+    assert.equal(made.length, 1);
+    await qi.post(`/v1/incidents/${made[0].id}/events`, { kind: 'cancelled', reason: '已回电，没事' });
 
     await desk.reload();
     await onDuty(desk);

@@ -26,6 +26,13 @@ describe('sound', () => {
     expect(s.played).toBe(6);
   });
 
+  it('reminds of unread replies once a minute', () => {
+    const s = new Sound();
+    s.ring('replies', 'unread');
+    vi.advanceTimersByTime(179_000);
+    expect(s.played).toBe(3);
+  });
+
   it('plays other tones once, however often the state is synchronised', () => {
     const s = new Sound();
     s.ring('a', 'other');
