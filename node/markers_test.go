@@ -116,7 +116,9 @@ var unmarkedKinds = map[alerts.Kind]string{
 
 	// A warning's words are public.
 	"warning_set": "warning", "warning_answered": "warning answer way", "warning_counted": "warning village", "warning_tried": "warning",
-	"warning_replied": "warning village way", "warning_read": "warning",
+	"warning_read": "warning",
+
+	"warning_replied": "warning village way words", // warning_replies_test.go follows its words
 }
 
 func TestMarkersAreFoundOnlyByWhoMayKnow(t *testing.T) {
