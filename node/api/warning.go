@@ -132,6 +132,9 @@ type WarningReply struct {
 	Incident alerts.IncidentID `json:"incident,omitempty" doc:"that a desk has made of it"`
 }
 
+// ReplyKey begins the key of the alerts.MissedCaller of an incident that was made of a reply, and is its client id.
+const ReplyKey = "reply:"
+
 // WarningReplyStep is the body of POST /v1/warnings/{id}/replies.
 type WarningReplyStep struct {
 	Reply string `json:"reply" maxLength:"80" doc:"an id of the roll"`

@@ -30,7 +30,6 @@ type warnings interface {
 	Count(ctx context.Context, who alerts.Subject, id string, n api.WarningNumbersRequest) (api.WarningView, error)
 	Doors(ctx context.Context, who alerts.Subject, id, village string) ([]api.WarningDoor, error)
 	TakeReply(ctx context.Context, who alerts.Subject, id string, s api.WarningReplyStep) (api.WarningReply, error)
-	OpenFromReply(who alerts.Subject, in alerts.IncidentID) bool
 }
 
 type warningServer struct{ warnings warnings } // warnings may be nil

@@ -23,8 +23,8 @@ var besideAWatch = []string{
 	"get-roster", "my-slots", "list-desks", "list-due", "all-similar",
 }
 
-// answersWatch reports whether a request reads or answers an open alarm or warning. An alarm opens no other incident: whoever
-// finds a desk unattended can raise one.
+// answersWatch reports whether a request reads or answers an open alarm, a warning, or an incident made of a village's reply. An
+// alarm opens no other incident: whoever finds a desk unattended can raise one.
 func (rt *router) answersWatch(ctx huma.Context, w *session.Principal) bool {
 	op := ctx.Operation()
 	switch {
@@ -32,7 +32,7 @@ func (rt *router) answersWatch(ctx huma.Context, w *session.Principal) bool {
 		return false
 	case strings.HasPrefix(op.Path, "/v1/incidents/{id}"):
 		in := alerts.IncidentID(ctx.Param("id"))
-		return slices.Contains(rt.sessions.Ringing(w), in) || rt.warnings != nil && rt.warnings.OpenFromReply(w.Subject, in)
+		return slices.Contains(rt.sessions.Ringing(w), in) || w.Dispatches() && rt.sessions.MadeOfReply(in)
 	case strings.HasPrefix(op.Path, warningsPath):
 		return rt.warned(w.Subject)
 	}

@@ -13,16 +13,13 @@ import (
 	"hivemesh/node/internal/incident/submit"
 )
 
-const (
-	// replyCaller begins the key of a reply's missed caller, and is the client id of his report. The incident's id follows from
-	// the two, so every desk makes the same one, also across a cut.
-	replyCaller = "reply:"
-	// awaitedMark ends the id of a reply that is shown without its words.
-	awaitedMark = "-awaited"
-)
+// awaitedMark ends the id of a reply that is shown without its words.
+const awaitedMark = "-awaited"
 
+// callerOf returns who reports a reply's incident. The incident's id follows from that, so every desk makes the same one, also
+// across a cut.
 func callerOf(e *alerts.Event) alerts.PersonID {
-	return alerts.MissedCaller(replyCaller + e.ID.String())
+	return alerts.MissedCaller(api.ReplyKey + e.ID.String())
 }
 
 // wordsOf returns the words of a reply, unless they are still awaited here.
@@ -74,7 +71,7 @@ func (r *Room) shownReply(b *book, same []*alerts.Event) api.WarningReply {
 		out.ID += awaitedMark
 	}
 	for _, e := range same { // who rings again after his incident was closed may need another
-		if h, made := r.bell.View.Header(submit.IncidentIDFor(callerOf(e), replyCaller)); made && (out.Read || !h.Status.Closed()) {
+		if h, made := r.bell.View.Header(submit.IncidentIDFor(callerOf(e), api.ReplyKey)); made && (out.Read || !h.Status.Closed()) {
 			out.Incident = h.ID
 		}
 	}
@@ -131,7 +128,7 @@ func (r *Room) raise(ctx context.Context, b *book, e entry, same []*alerts.Event
 		return "", problem(http.StatusConflict, "conflict", "the text has not reached this station yet", "ring its sender, or wait", "短信的文字还没传到本站。请先回电，或稍后再试")
 	}
 	of := same[0]
-	if _, closed := r.bell.View.Header(submit.IncidentIDFor(callerOf(of), replyCaller)); closed {
+	if _, closed := r.bell.View.Header(submit.IncidentIDFor(callerOf(of), api.ReplyKey)); closed {
 		of = append(r.unread(b, same), of)[0]
 	}
 	report := intake.Report{
@@ -141,12 +138,6 @@ func (r *Room) raise(ctx context.Context, b *book, e entry, same []*alerts.Event
 	if shown.Way == api.BySMS {
 		report.Note = fmt.Sprintf("预警期间发来短信：“%s” 地图上标的是村，不是发信人的位置。", shown.Text)
 	}
-	made, err := r.cfg.RaiseCall(ctx, callerOf(of), replyCaller, report)
+	made, err := r.cfg.RaiseCall(ctx, callerOf(of), api.ReplyKey, report)
 	return made.Incident, err
-}
-
-// OpenFromReply reports whether somebody is at a desk, and an incident was made of a reply and is not closed.
-func (r *Room) OpenFromReply(who alerts.Subject, in alerts.IncidentID) bool {
-	i, known := r.bell.View.Shown(in)
-	return atDesk(who) && known && !i.Status.Closed() && strings.HasPrefix(string(i.RaisedBy), string(alerts.MissedCaller(replyCaller)))
 }

@@ -1,6 +1,8 @@
 package session
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -28,6 +30,13 @@ func (s *Store) Ringing(w *Principal) (ids []alerts.IncidentID) {
 		}
 	}
 	return ids
+}
+
+// MadeOfReply reports whether an incident is open, and a desk made it of a reply to a warning.
+func (s *Store) MadeOfReply(in alerts.IncidentID) bool {
+	return slices.ContainsFunc(s.station.Open(), func(i *alerts.Incident) bool {
+		return i.ID == in && strings.HasPrefix(string(i.RaisedBy), string(alerts.MissedCaller(api.ReplyKey)))
+	})
 }
 
 // KeepsWatch is false for those who read everybody's incidents and are rung for none: a forgotten token of theirs must not go
