@@ -50,7 +50,8 @@ type step struct {
 	// Places has his places among the first people of waves; see placeOf. A later summons does not free them.
 	Places []string `json:"places,omitempty"`
 
-	wave       int       // of that summons
+	wave       int // of that summons
+	everSent   bool
 	redialAt   time.Time // see lineFailed
 	pickedUpIn int       // the latest wave in which he picked up
 	endsMissed int       // closing calls that he has not heard out
@@ -103,9 +104,9 @@ func (l *ladder) hasPlace(way, place string) bool {
 	return l != nil && l.Steps[way] != nil && slices.Contains(l.Steps[way].Places, place)
 }
 
-// hadOne reports whether a way has begun any summons. l may be nil.
+// hadOne reports whether a way has sent any summons, or is sending one. l may be nil.
 func (l *ladder) hadOne(way string) bool {
-	return l != nil && l.Steps[way] != nil && l.Steps[way].Summons != ""
+	return l != nil && l.Steps[way] != nil && (l.Steps[way].Summons != "" || l.Steps[way].everSent)
 }
 
 // hasLocked reports whether a summons has gone out by a way, or is under way. One that has failed is owed again.
@@ -187,7 +188,7 @@ func (n *Notifier) summonedLocked(w *way, l *ladder, s alerts.Summons, out outco
 	case w.name == byLine && out.failed != nil:
 		st.Summons, st.redialAt = "", time.Now().Add(redialAfter)
 	case !out.again():
-		st.Sent, st.At = true, time.Now()
+		st.Sent, st.everSent, st.At = true, true, time.Now()
 	}
 }
 
