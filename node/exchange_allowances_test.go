@@ -99,16 +99,17 @@ func (n *night) excused(from, until time.Time) bool {
 }
 
 func (n *night) checkClosingCalls() {
+	isHeard := func(c *lineCall) bool { return c.reply != letsItRing }
 	for _, a := range n.alarms {
 		for _, p := range n.owedClosing(a) {
 			n.broke(endIsTold, "%s, who accepted the %s, has had no call since it ended at %s", p, a.about, clockOf(a.over))
 		}
 		for _, p := range n.accepted(a) {
 			tries := slices.DeleteFunc(slices.Clone(n.watch.callsTo[p]), func(c *lineCall) bool { return c.why != forClosing || !c.whole() })
-			heard := slices.IndexFunc(tries, func(c *lineCall) bool { return c.reply != letsItRing })
+			heard := slices.IndexFunc(tries, isHeard)
 			asDue := heard < 0 && len(tries) == 3 || heard >= 0 && heard == len(tries)-1 && heard < 3
 			if len(tries) > 0 && !asDue && n.alarmsOf(p) == 1 && !n.watch.rungAt[p].After(a.over) {
-				n.broke(endIsTold, "%s has had %d calls, and heard number %d: %v", p, len(tries), heard+1, tries)
+				n.broke(endIsTold, "%s has had %d calls, of which he heard %d: %v", p, len(tries), count(tries, isHeard), tries)
 			}
 		}
 	}

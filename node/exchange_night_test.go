@@ -158,7 +158,7 @@ func (n *night) broke(promise, format string, args ...any) {
 	n.faults[promise]++
 	n.printed[format]++
 	if n.printed[format] <= 3 {
-		n.t.Errorf("%s: at %s, %s", promise, clockOf(time.Now()), fmt.Sprintf(format, args...))
+		n.t.Errorf("%s: %s", promise, fmt.Sprintf(format, args...))
 	}
 }
 

@@ -220,7 +220,7 @@ func (n *night) checkOwedCalls() {
 		}
 		if time.Since(since) > allowed {
 			if !reported[promise] {
-				n.broke(promise, "%s has waited since %s, and %s", owed, clockOf(since), facts)
+				n.broke(promise, "%s has waited from %s to %s, and %s", owed, clockOf(since), clockOf(time.Now()), facts)
 			}
 			reported[promise], since = true, time.Now().Add(time.Minute)
 		}
