@@ -66,7 +66,8 @@ func (n *night) checkDrops() {
 	}
 	outranks := func(c *alarmCall, dropped *lineCall) bool {
 		other := summonses[dropped]
-		return !c.again && (other == nil || !other.first || other.again || c.confirmed && !other.confirmed)
+		lower := other == nil || !other.first || other.again || other.afterModem
+		return !c.again && (lower || c.confirmed && !other.confirmed)
 	}
 	for _, c := range n.watch.dropped {
 		together := slices.DeleteFunc(slices.Clone(n.watch.dropped), func(o *lineCall) bool { return !o.dropped.Equal(c.dropped) })

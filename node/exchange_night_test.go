@@ -21,6 +21,9 @@ var (
 // nightLasts is more than an hour, so that a card's allowance is used up and comes back.
 const nightLasts = 80 * time.Minute
 
+// crowdedVillage has a long fire early in each night, which would spend the day's calls.
+const crowdedVillage = 4
+
 // TestOneNightAtTheExchange plays a warning to 400 villages with all that can come between, and watches the line, the modem and the
 // desk from outside. Odd seeds begin with a red warning, and even ones with an orange one. A seed fixes what people do, but not the
 // order of goroutines.
@@ -76,13 +79,17 @@ func newNight(t *testing.T, seed uint64) *night {
 	n := &night{seed: seed, rng: rand.New(rand.NewPCG(seed, 0)), faults: map[string]int{}, printed: map[string]int{}, alarms: map[topic]*nightAlarm{}, watch: newLineWatch()}
 	n.ways = sipLines(oneOf(n.rng, 30, 30, 30, 12, 8))
 	n.ways.SMS = post
-	n.ways.SIP.CallsPerDay, n.ways.SMSPerDay = new(oneOf(n.rng, 150, 300, 1000)), new(oneOf(n.rng, 60, 200))
+	n.ways.SIP.CallsPerDay, n.ways.SMSPerDay = new([]int{150, 300, 1000}[seed%3]), new(oneOf(n.rng, 60, 200))
 	if seed%3 == 2 { // a night is too short for the usual limit
 		n.ways.CardPerDay = new(250)
 	}
 	people := floodCadres()
 	for k := range floodBoxes {
-		people = append(people, volunteersOf(k, oneOf(n.rng, 4, 12, 45, 70))...)
+		volunteers := oneOf(n.rng, 4, 12, 45, 70)
+		if k == crowdedVillage || k == crowdedVillage+1 {
+			volunteers = 70
+		}
+		people = append(people, volunteersOf(k, volunteers)...)
 		people = append(people,
 			&inhabitant{id: alerts.PersonID(fmt.Sprint("leader-", k)), number: fmt.Sprint("1370000000", k), role: alerts.GridLeader, home: floodVillage(k), village: floodVillage(k)},
 			&inhabitant{id: alerts.PersonID(fmt.Sprint("old-", k)), number: lifelineNumber(k), role: alerts.Reporter, home: floodVillage(k), lifeline: fmt.Sprintf("东街%d号", k+1)},
@@ -122,7 +129,7 @@ func reactionBy(c lineCall, luck int) reaction {
 	case c.why == forClosing:
 		listen = 70
 	case c.about.village != "" && lastDigits(c.about.village)%2 == 0:
-		one, two, listen = 4, 10, 10
+		one, two, listen = 2, 10, 10
 	default:
 		one, two, listen = 35, 10, 10
 	}
@@ -172,8 +179,11 @@ func (n *night) plan() {
 	busy := func() time.Time {
 		return n.between(0, 5*time.Minute).Add(oneOf(n.rng, n.began, n.began, changed, changed, again, ended).Sub(n.began))
 	}
+	n.planFire(floodVillage(crowdedVillage), n.between(0, 3*time.Minute), 12*time.Minute)
 	for _, village := range n.rng.Perm(floodBoxes)[:5] {
-		n.planFire(floodVillage(village), busy())
+		if village != crowdedVillage {
+			n.planFire(floodVillage(village), busy(), time.Until(n.between(40*time.Second, 8*time.Minute)))
+		}
 	}
 	for _, village := range n.rng.Perm(floodBoxes)[:5] {
 		n.planLifeline(village, busy())
@@ -240,13 +250,12 @@ func (n *night) stepWarning(step string) {
 
 func (n *night) roll() api.WarningRoll { return must(n.post.warnings.Roll(n.desk, n.warning.id)) }
 
-func (n *night) planFire(village string, at time.Time) {
+func (n *night) planFire(village string, at time.Time, lasts time.Duration) {
 	var fire alerts.IncidentID
 	n.at(at, func() {
 		fire = n.raiseFire(village)
 		n.tell("the desk raises a fire in %s", village)
 	})
-	lasts := time.Until(n.between(40*time.Second, 8*time.Minute))
 	if lasts > 3*time.Minute {
 		n.at(at.Add(157*time.Second), func() { n.callAgain(n.alarms[topic{"fire", village}]) })
 	}
