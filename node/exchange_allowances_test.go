@@ -66,7 +66,7 @@ func (n *night) checkDrops() {
 	}
 	outranks := func(c *alarmCall, dropped *lineCall) bool {
 		other := summonses[dropped]
-		lower := other == nil || !other.first || other.again || other.afterModem
+		lower := other == nil || !other.first || n.alarms[other.about].again[other.wave]
 		return !c.again && (lower || c.confirmed && !other.confirmed)
 	}
 	for _, c := range n.watch.dropped {
@@ -170,8 +170,7 @@ func (n *night) checkBudgets() {
 	unconfirmed := 0
 	for _, a := range n.alarms {
 		left := budget - count(n.watch.summonses, func(c *alarmCall) bool { return c.whole() && c.confirmed && c.ended.Before(a.seen) })
-		costly := count(a.calls, func(c *alarmCall) bool { return c.whole() && (!c.first || c.again) })
-		if costly > (left+1)/2 {
+		if costly := a.costlyCalls(); costly > (left+1)/2 {
 			n.broke(allowances, "the %s has made %d calls again or to further people; at most %d were left when it began", a.about, costly, left)
 		}
 		if !a.Unconfirmed() {
@@ -182,4 +181,18 @@ func (n *night) checkBudgets() {
 			n.broke(allowances, "the unconfirmed %s has made %d calls, and lifelines %d, of a budget of %d", a.about, made, unconfirmed, budget)
 		}
 	}
+}
+
+// costlyCalls counts the calls that are beyond doubt none of a wave's first. Whom the desk names before he has had his call may still
+// take a first place that a ring has left.
+func (a *nightAlarm) costlyCalls() int {
+	costly := count(a.calls, func(c *alarmCall) bool { return c.whole() && (!c.first || a.again[c.wave]) })
+	uncalled := count(a.calls, func(c *alarmCall) bool { return c.whole() && a.again[c.wave] && !c.again })
+	places := 0
+	for _, w := range a.Waves {
+		if len(w.To) == 0 {
+			places += firstCalls - count(a.calls, func(c *alarmCall) bool { return c.whole() && c.first && c.wave == w.Number })
+		}
+	}
+	return costly - min(uncalled, max(places, 0))
 }

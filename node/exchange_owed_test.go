@@ -53,11 +53,10 @@ type summons struct {
 // alarmCall is a summons by the line.
 type alarmCall struct {
 	*lineCall
-	wave       int
-	confirmed  bool
-	first      bool // among its wave's firstCalls
-	again      bool // the desk has asked for it, and he has had one before
-	afterModem bool // the desk has asked for it, and the modem has rung him, perhaps for this alarm
+	wave      int
+	confirmed bool
+	first     bool // among its wave's firstCalls
+	again     bool // the desk has asked for it, and he has had one before
 }
 
 // lineWatch is what has been seen of the line and the modem.
@@ -167,7 +166,6 @@ func (n *night) noteSummons(c *lineCall) {
 	call.first = count(a.calls, func(o *alarmCall) bool { return o.wave == call.wave && o.whole() }) < firstCalls
 	had := slices.ContainsFunc(a.calls, func(o *alarmCall) bool { return o.to == c.to && o.whole() })
 	call.again = had && a.again[call.wave]
-	call.afterModem = n.watch.rungAt[n.people[c.to]].After(a.seen) && a.again[call.wave]
 	a.calls, n.watch.summonses = append(a.calls, call), append(n.watch.summonses, call)
 }
 
