@@ -21,7 +21,7 @@ var (
 // nightLasts is more than an hour, so that a card's allowance is used up and comes back.
 const nightLasts = 80 * time.Minute
 
-// crowdedVillage has a long fire early in each night, which would spend the day's calls.
+// crowdedVillage has a long fire once the villages have had their first calls, which would spend the day's calls.
 const crowdedVillage = 4
 
 // TestOneNightAtTheExchange plays a warning to 400 villages with all that can come between, and watches the line, the modem and the
@@ -179,7 +179,7 @@ func (n *night) plan() {
 	busy := func() time.Time {
 		return n.between(0, 5*time.Minute).Add(oneOf(n.rng, n.began, n.began, changed, changed, again, ended).Sub(n.began))
 	}
-	n.planFire(floodVillage(crowdedVillage), n.between(0, 3*time.Minute), 12*time.Minute)
+	n.planFire(floodVillage(crowdedVillage), n.between(14*time.Minute, 16*time.Minute), 12*time.Minute)
 	for _, village := range n.rng.Perm(floodBoxes)[:5] {
 		if village != crowdedVillage {
 			n.planFire(floodVillage(village), busy(), time.Until(n.between(40*time.Second, 8*time.Minute)))
