@@ -35,7 +35,8 @@ type climb struct {
 	taken   map[string]int // by placeOf: places that are used or reserved
 	numbers map[string]alerts.PersonID
 	rows    []api.DeliveryUpdate
-	afar    []*owed // further people who are not of the incident's village
+	// Further people wait in this order: of the incident's village, of others, and those who have been rung before.
+	afar, again []func()
 }
 
 // climbLocked takes the next step for everybody who is due.
@@ -64,8 +65,8 @@ func (n *Notifier) climbLocked(a *alarm, now time.Time) {
 			c.person(s, age, why)
 		}
 	}
-	for _, o := range c.afar {
-		n.oweLocked(n.way(byLine), o)
+	for _, owe := range slices.Concat(c.afar, c.again) {
+		owe()
 	}
 	if len(c.rows) > 0 {
 		n.cfg.Presence.ReportDelivery(a.ID, c.rows)
@@ -125,7 +126,8 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	failed := c.ladders[k].took(step, s.Summons) != nil // and the desk knows
 	placed := c.ladders[k].hasPlace(step, place)
 	beyond := !placed && c.taken[place] >= most
-	first := s.overall < most && !c.ladders[k].hadOne(step) // calling again does not set back who still waits for his first
+	had := c.ladders[k].hadOne(step)
+	first := s.overall < most && !had // calling again does not set back who still waits for his first
 	price := c.costOf(s, beyond, first)
 	switch {
 	case c.hasLocked(k, step, s.Summons), c.sentElsewhere(c.alarm.Incident, s, step):
@@ -160,10 +162,13 @@ func (c *climb) try(s summoned, name, whyNot string, most int) bool {
 	if beyond || price.extra {
 		o.rank = further
 	}
-	if beyond && !c.livesThere(s) {
-		c.afar = append(c.afar, o)
-	} else {
-		c.oweLocked(w, o)
+	switch owe := func() { c.oweLocked(w, o) }; {
+	case o.rank == further && had:
+		c.again = append(c.again, owe)
+	case o.rank == further && !c.livesThere(s):
+		c.afar = append(c.afar, owe)
+	default:
+		owe()
 	}
 	return true
 }

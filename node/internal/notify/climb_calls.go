@@ -18,7 +18,8 @@ func (c *climb) worthACall(s summoned) bool {
 }
 
 func (c *climb) getsNoText(s summoned) bool {
-	return !c.others.anyModem || bell.IsLandline(c.numberOf(s.who.Person))
+	text := c.ladders[ladderKey{c.alarm.ID, s.who.Person}].took(api.BySMS, s.Summons)
+	return !c.others.anyModem && (text == nil || !text.Sent) || bell.IsLandline(c.numberOf(s.who.Person))
 }
 
 // chooseCall takes the line if it works, and else the modem, if the person is this modem's. Otherwise the desk is told why not.

@@ -30,6 +30,7 @@ func (n *Notifier) endText(e end) string {
 }
 
 // oweClosingCallLocked owes a telephone one call about all that has ended for it. The modem makes it if the line cannot say it all.
+// Only the station that took his key owes it, and the desk is not told how it went.
 func (n *Notifier) oweClosingCallLocked(number string, ends []end) {
 	w := n.way(api.ByCall)
 	if sayable := slices.DeleteFunc(slices.Clone(ends), func(e end) bool { return !n.lineSaysEnd(e) }); w == nil || len(sayable) == len(ends) {
@@ -68,13 +69,14 @@ func (n *Notifier) closingSpeech(ends []end) sipline.Speech {
 		}
 	}
 	slices.SortFunc(said, slices.Compare)
-	return sipline.Speech{Say: slices.Concat(slices.CompactFunc(said, slices.Equal)...)}
+	say := slices.Concat(slices.CompactFunc(said, slices.Equal)...)
+	return sipline.Speech{Say: say, OnKey: func(bool) []int16 { return say }} // who presses 1 out of habit still hears it
 }
 
 // closed takes the outcome of a closing call.
 func (st *step) closed(w *way, out outcome) {
 	switch {
-	case out.state == sipline.HeardOut:
+	case out.state == sipline.HeardOut, out.state == sipline.KeyPressed:
 		st.OwesEnd = false
 	case out.failed != nil && w.name == byLine:
 		st.redialAt = time.Now().Add(redialAfter)

@@ -126,6 +126,9 @@ func (n *Notifier) figuresLocked(a *alarm, now time.Time) (out []costForm) {
 		size, _ := n.sizeOf(way)
 		n.budget.Begin(way, size, a.ID)
 		k, e, left := costKey{a.ID, way}, n.budget.ExtraOf(way, a.Incident), n.budget.Left(way, size)
+		if way == api.BySMS {
+			left = min(left, n.cardLeftLocked(100, 0))
+		}
 		f := costForm{k, left, e.Spent, left, n.costs.refused[k] && !e.Allows() && left > 0}
 		if !e.GoneOn {
 			f.Allowed = min(max(e.Limit-e.Spent, 0), left)

@@ -49,8 +49,8 @@ func withAFire(t *testing.T, volunteers int, f func(p *post, in alerts.IncidentI
 func TestCallingAgainSpendsHalfOfWhatWasLeftUntilADispatcherGoesOn(t *testing.T) {
 	withAFire(t, 60, func(p *post, in alerts.IncidentID, ids []alerts.PersonID) {
 		p.restart()
-		if got := p.callAgain(in, ids); got != 50 || p.steps(in, ids[59]).SMS != api.BellCostly {
-			t.Fatalf("%d were texted again, and the last has %+v", got, p.steps(in, ids[59]))
+		if got := p.callAgain(in, ids); got != 50 || p.steps(in, ids[19]).SMS != api.BellCostly {
+			t.Fatalf("%d were texted again, and the last has %+v", got, p.steps(in, ids[19]))
 		}
 		p.restart()
 		b, _ := wire.Canonical.Marshal(costsForm{GoOn: []costKey{{in, api.BySMS}}})
@@ -60,15 +60,15 @@ func TestCallingAgainSpendsHalfOfWhatWasLeftUntilADispatcherGoesOn(t *testing.T)
 			t.Errorf("the desk reads %+v, want %+v", got, want)
 		}
 
-		p.desk(in, &alerts.Assigned{Person: ids[58]})
-		p.gets(ids[58], 20*time.Second, "【蜂巢报警】")
+		p.desk(in, &alerts.Assigned{Person: ids[18]})
+		p.gets(ids[18], 20*time.Second, fire, "【蜂巢报警】")
 
 		p.notifier.GoOn(in, roomtest.Post, api.BySMS)
 		p.wait(2 * time.Second)
 		p.restart()
 		p.wait(time.Minute)
-		if got := p.textCost(in); got.Held || got.Spent <= 50 || got.Allowed != got.Left || len(p.phone(ids[59]).Inbox()) != 1 {
-			t.Errorf("after going on the desk reads %+v, and the last has %v", got, p.phone(ids[59]).Inbox())
+		if got := p.textCost(in); got.Held || got.Spent <= 50 || got.Allowed != got.Left || len(p.phone(ids[19]).Inbox()) != 2 {
+			t.Errorf("after going on the desk reads %+v, and the last has %v", got, p.phone(ids[19]).Inbox())
 		}
 	})
 }

@@ -228,6 +228,37 @@ func TestAWarningLeavesAFifthOfTheCardToAlarms(t *testing.T) {
 	})
 }
 
+func TestWhoIsOnHisWayIsCalledWithTheEndIfTheCardIsSpent(t *testing.T) {
+	withALine(t, 30, "modem", func(p *post, _ *gateway) {
+		p.settings.CardPerHour = new(5)
+		p.restart()
+		ids := p.volunteers(4)
+		in := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
+		p.wait(20 * time.Second)
+		p.phone(ids[0]).Send(ownNumber, "1")
+		p.wait(20 * time.Second)
+		p.desk(in, &alerts.StoodDown{})
+		p.lineCalls(2*time.Second, 1, 1)
+		p.acts(ids[0], '1')
+		p.lineCalls(10*time.Minute, 1, 0)
+		p.wasSaid(ids[0], fireEnd+fireEnd)
+	})
+}
+
+func TestCallingAgainBeginsWithThoseWhoHaveHadNothing(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.settings.CardPerHour = new(maxTexts + 5)
+		p.restart()
+		ids := p.volunteers(maxTexts + 5)
+		in := p.Raise(alerts.Raised{Category: "fire"})
+		p.wait(time.Minute)
+		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, To: ids[5:]})
+		if p.wait(time.Minute); p.texts(ids[maxTexts:], in) != 5 {
+			t.Errorf("%d of the card's last five texts went to those who had had none", p.texts(ids[maxTexts:], in))
+		}
+	})
+}
+
 func TestTheCardNeverHoldsTheDutyTelephonesText(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPost(t, roomtest.Box)
@@ -252,6 +283,9 @@ func TestALineCallsWhomAnOrangeWarningCannotText(t *testing.T) {
 		n := p.warnAll("orange", 1)
 		p.changeAt(roomtest.OtherPost, api.PersonChange{ID: "c00", Phone: new("03166650000")})
 		p.wait(6 * time.Second)
+		if f, err := p.warnings.Forecast(n.desk, "", n.draft); err != nil || f.Lines != 30 || len(f.Nobody)+len(f.Unreached) > 0 {
+			t.Errorf("the forecast is %+v (%v)", f, err)
+		}
 		n.send().wait(30 * time.Second)
 		texted := p.cadresTexted(1)
 		for v := range allVillages {

@@ -101,6 +101,9 @@ func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *presence.Whereab
 // endLocked owes the end by each way that has written, and reports whether a closing call is owed too. Ends are sent whatever the
 // budget, the shares and the quiet hours.
 func (n *Notifier) endLocked(e end) (call bool) {
+	if text := e.Steps[api.BySMS]; text != nil && text.OwesEnd && n.isComing(e.ladder) && n.cardLeftLocked(100, time.Minute) == 0 {
+		text.OwesEnd, e.step(api.ByCall).OwesEnd = false, true // he is on his way, and cannot wait for the card
+	}
 	for name, st := range e.Steps {
 		w := n.way(name)
 		if name == api.ByCall {

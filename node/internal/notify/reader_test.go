@@ -48,10 +48,10 @@ func (p *post) watchDesk() func(want ...string) []lifeline.Message {
 
 func TestWhatATextSays(t *testing.T) {
 	for want, texts := range map[reply][]string{
-		{here: yes}:              {"收到", "辛屯村收到", "辛屯 田守业 已收到！", "收到收到", "收到，马上落实", "我村收到，谢谢"},
-		{here: yes, more: true}:  {"收到，河堤漏水了，快派人来", "收到河堤漏水了", "收到，不在家的老人怎么办"},
+		{here: yes}:              {"收到", "辛屯村收到", "辛屯 田守业 已收到！", "收到收到", "收到，马上落实", "我村收到，谢谢", "收到👌"},
+		{here: yes, more: true}:  {"收到，河堤漏水了，快派人来", "收到河堤漏水了", "收到，不在家的老人怎么办", "收到？", "收到，但是老王不在家"},
 		{here: no}:               {"不在", "我不在村里。", "收到，我不在家"},
-		{here: no, more: true}:   {"不在村里在县城", "不在家，找张福来"},
+		{here: no, more: true}:   {"不在村里在县城", "不在家，找张福来", "收到 但是我不在村里"},
 		{agrees: true}:           {"好的", "OK", "马上落实", "明白，谢谢"},
 		{digit: yes, more: true}: {"1，里面还有人"},
 		{goes: no, more: true}:   {"去不了，腿断了"},

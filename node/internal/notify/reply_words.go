@@ -37,6 +37,8 @@ var (
 	answerClauses = regexp.MustCompile(`^，*回?(?:(?P<code>\d{0,2})(?P<digit>[12]))?(?P<agrees>` + agreeing + `)?` + polite +
 		`(?P<here>(?:(?:我|[我本]村)?已?收到[了啦]?，?)+)?` + polite +
 		`(?:(?:(?P<goes>我?去)|(?P<stays>我?(?:去不了|不去))|(?P<away>[我人]?不在(?:村[里子上]?|家)?))[的了啦啊呀吧]?)?` + polite + `(?:，|$)`)
+	// awayLater matches a writer who says further on that he is not there.
+	awayLater = regexp.MustCompile(`(?:我|本人|但是?|可是|不过)(?:现在|今天|今晚|人){0,2}不在(?:村|家|，|$)`)
 	// endsClause matches the answers that stand even if their writer goes on without a comma.
 	endsClause = regexp.MustCompile(`收到[了啦]?|不在村[里子上]?`)
 )
@@ -46,6 +48,7 @@ func readReply(text string, names ...string) reply {
 	for _, name := range names {
 		text = strings.ReplaceAll(text, name, "")
 	}
+	asks := strings.ContainsAny(text, "?？")
 	text = endsClause.ReplaceAllString(strings.Map(plainRune, text), "$0，")
 	found := answerClauses.FindStringSubmatch(text)
 	if found == nil || strings.Trim(found[0], "，回") == "" {
@@ -63,7 +66,10 @@ func readReply(text string, names ...string) reply {
 	}
 	r := reply{
 		digit: map[string]choice{"1": yes, "2": no}[part("digit")], goes: either("goes", "stays"), here: either("here", "away"),
-		agrees: part("agrees") != "", more: found[0] != text,
+		agrees: part("agrees") != "", more: found[0] != text || asks,
+	}
+	if awayLater.MatchString(text) {
+		r.here = no
 	}
 	r.code, _ = strconv.Atoi(part("code")) // 0 without one
 	if r.digit != unsaid && r.goes != unsaid && r.digit != r.goes {
@@ -80,7 +86,7 @@ func plainRune(r rune) rune {
 		return r - '０' + '0'
 	case strings.ContainsRune("，,。！!；;~～\n", r):
 		return '，'
-	case unicode.IsSpace(r), unicode.IsPunct(r):
+	case unicode.IsSpace(r), unicode.IsPunct(r), strings.ContainsRune("👌👍🙏🤝✅\ufe0f", r):
 		return -1
 	}
 	return unicode.ToLower(r)

@@ -124,7 +124,7 @@ func (n *Notifier) tryBy(w *way, t warning.Try) *owed {
 		}
 		return nil
 	}
-	o.done = func(out outcome) { room.Done(t, resultOf(w, out)) }
+	o.done = func(out outcome) { room.Done(t, n.resultOf(w, out)) }
 	return o
 }
 
@@ -152,9 +152,10 @@ var callResults = map[sipline.State]warning.Result{
 	sipline.KeyPressed: warning.Sent,
 }
 
-func resultOf(w *way, out outcome) warning.Result {
+// resultOf does not hold it against a person that the line has gone down during his call.
+func (n *Notifier) resultOf(w *way, out outcome) warning.Result {
 	switch {
-	case out.stopped != nil:
+	case out.stopped != nil, out.failed != nil && !n.usable(w):
 		return warning.PutOff
 	case out.failed != nil:
 		return warning.Failed

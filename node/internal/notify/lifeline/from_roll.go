@@ -8,8 +8,9 @@ import (
 	"hivemesh/node/internal/incident/intake"
 )
 
-// RaiseCall raises a missed call for a text or call that a desk has read on a warning's roll. It chooses the report's category.
+// RaiseCall raises a text or call that a desk has picked on a warning's roll. It is a request for help: a missed call could wait
+// for hours.
 func (l *Line) RaiseCall(ctx context.Context, by alerts.PersonID, clientID string, r intake.Report) (api.Submitted, error) {
-	r.Category = l.category(missedCategories, false)
+	r.Category = l.category(askedCategories, true)
 	return l.intake.Raise(ctx, l.subject(by), clientID, r)
 }

@@ -14,6 +14,7 @@ import (
 // Categories for each kind of call: the first that the county's rules have.
 var (
 	helpCategories   = []string{"emergency", "panic", "help"}
+	askedCategories  = []string{"help", "emergency"}
 	missedCategories = []string{"other", "service"}
 )
 

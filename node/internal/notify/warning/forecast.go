@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"math"
+	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -61,7 +62,7 @@ func (f *forecast) checkLines(lacks error) {
 			}
 			w.LineCalls = 0
 			f.senders.ways[post] = w
-		case f.Way == api.ByCall:
+		case f.Way != byPage:
 			f.Lines += int(w.Lines)
 		}
 	}
@@ -73,7 +74,7 @@ func (f *forecast) play(r roll) {
 		if e.state != answered {
 			f.Villages++
 		}
-		if e.state == nobody {
+		if e.state == nobody && (f.Lines == 0 || !slices.ContainsFunc(e.people, func(p *person) bool { return p.reachable(api.ByCall) })) {
 			f.Nobody = append(f.Nobody, e.WarningVillage)
 		}
 	}

@@ -122,7 +122,7 @@ func (r *Room) markRead(ctx context.Context, who alerts.Subject, b *book, seen [
 	return err
 }
 
-// raise makes a missed call of a reply, in its village. Its words must not depend on what a desk has seen of later events.
+// raise makes an incident of a reply, in its village. Its words must not depend on what a desk has seen of later events.
 func (r *Room) raise(ctx context.Context, b *book, e entry, same []*alerts.Event, shown api.WarningReply) (alerts.IncidentID, error) {
 	if shown.Awaited {
 		return "", problem(http.StatusConflict, "conflict", "the text has not reached this station yet", "ring its sender, or wait", "短信的文字还没传到本站。请先回电，或稍后再试")

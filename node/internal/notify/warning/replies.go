@@ -88,7 +88,7 @@ func (r *Room) rowFor(who alerts.PersonID, text string) (found *book, village st
 		home := one.plan.around[r.bell.County.CurrentHome(person.Home)]
 		for _, e := range one.entries {
 			own := has(e.people, who)
-			ofTownship := has(one.plan.townships[e.Township], who) && (e.needsTownship() || b.hasRung(who))
+			ofTownship := has(one.plan.townships[e.Township], who) && (e.needsTownship() || b.hasRung(who) || strings.Contains(text, e.Name))
 			if !own && !ofTownship && e.village != home {
 				continue
 			}

@@ -169,6 +169,7 @@ export const enRoll: Record<keyof typeof zhRoll, string> = {
   'roll.forecast.people': 'People to call: {n}. Villages: {villages}.',
   'roll.forecast.way.page': 'By page and push only. No texts and no calls.',
   'roll.forecast.way.sms': 'By page, push and text. No calls.',
+  'roll.forecast.way.sms_or_line': 'By page, push and text. Whoever cannot be texted within 15 minutes is called.',
   'roll.forecast.way.call': 'By page, push, text and call.',
   'roll.forecast.no_means': 'No line or modem can be used now, so only page and push are left.',
   'roll.forecast.time': 'The first round takes about {n} min. Lines: {lines}. Stations that can text: {modems}.',

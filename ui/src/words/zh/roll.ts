@@ -168,6 +168,7 @@ export const zhRoll = {
   'roll.forecast.people': '要叫 {villages} 个村的 {n} 个人',
   'roll.forecast.way.page': '只在页面上响铃、发推送。不发短信，不打电话。',
   'roll.forecast.way.sms': '页面响铃、发推送，再发短信。不打电话。',
+  'roll.forecast.way.sms_or_line': '页面响铃、发推送，再发短信。15 分钟内收不到短信的人，改打电话。',
   'roll.forecast.way.call': '页面响铃、发推送、发短信，还打电话。',
   'roll.forecast.no_means': '现在没有能用的电话线路和短信，只能在页面上响铃、发推送。',
   'roll.forecast.time': '现有 {lines} 路电话、{modems} 个站点能发短信，叫完第一遍约 {n} 分钟。',

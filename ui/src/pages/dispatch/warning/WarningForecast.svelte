@@ -18,7 +18,7 @@
     {#if f.way !== 'page' && f.lines + f.modems === 0}
       <p><strong>{say('roll.forecast.no_means')}</strong></p>
     {:else}
-      <p>{say(`roll.forecast.way.${f.way}`)}</p>
+      <p>{say(f.way === 'sms' && f.lines ? 'roll.forecast.way.sms_or_line' : `roll.forecast.way.${f.way}`)}</p>
       {#if f.way !== 'page' && f.people}<p>{say(f.seconds ? 'roll.forecast.time' : 'roll.forecast.means', means)}</p>{/if}
     {/if}
   </div>
