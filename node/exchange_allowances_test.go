@@ -77,7 +77,7 @@ func (n *night) checkDrops() {
 		})
 		free := n.ways.SIP.Lines - count(n.calls, func(o *lineCall) bool { return o.asked.Before(c.dropped) && !o.ended.Before(c.dropped) })
 		switch {
-		case n.excused(c.dropped, cleared.Add(atOnce)):
+		case n.excused(c.dropped, cleared.Add(atOnce)), n.modemTookOver(c, cleared.Add(atOnce)):
 		case slices.ContainsFunc(instead, func(s *alarmCall) bool { return s.to == c.to && outranks(s, c) }):
 		case !slices.ContainsFunc(instead, func(s *alarmCall) bool { return outranks(s, c) }):
 			next := n.calls[max(0, slices.IndexFunc(n.calls, func(o *lineCall) bool { return !o.asked.Before(c.ended) }))]
@@ -86,6 +86,12 @@ func (n *night) checkDrops() {
 			n.broke(noDrops, "%s was one of %d that were hung up at %s for %d calls, while %d lines were free", c, len(together), clockOf(c.dropped), len(instead), free)
 		}
 	}
+}
+
+// modemTookOver reports whether the modem has rung somebody whom an alarm has summoned, in place of the line's call to him.
+func (n *night) modemTookOver(c *lineCall, by time.Time) bool {
+	p := n.people[c.to]
+	return n.alarmsOf(p) > 0 && slices.ContainsFunc(n.watch.rings[p], func(at time.Time) bool { return !at.Before(c.dropped) && !at.After(by) })
 }
 
 // excused reports whether an alarm has ended, or the gateway has failed, while lines were being cleared.

@@ -63,9 +63,9 @@ type alarmCall struct {
 type lineWatch struct {
 	live      []*lineCall
 	callsTo   map[*inhabitant][]*lineCall
-	rungAt    map[*inhabitant]time.Time // by the modem, last
-	rings     map[*inhabitant]int
-	since     map[string]time.Time // of each breach that is too young to count
+	rungAt    map[*inhabitant]time.Time   // by the modem, last
+	rings     map[*inhabitant][]time.Time // when each of the modem's calls began
+	since     map[string]time.Time        // of each breach that is too young to count
 	villages  map[string][]*inhabitant
 	reached   map[string]time.Time // villages that have had a try since the warning asked at that time
 	dropped   []*lineCall          // while their reason stood
@@ -74,7 +74,7 @@ type lineWatch struct {
 
 func newLineWatch() lineWatch {
 	return lineWatch{
-		callsTo: map[*inhabitant][]*lineCall{}, rungAt: map[*inhabitant]time.Time{}, rings: map[*inhabitant]int{}, reached: map[string]time.Time{},
+		callsTo: map[*inhabitant][]*lineCall{}, rungAt: map[*inhabitant]time.Time{}, rings: map[*inhabitant][]time.Time{}, reached: map[string]time.Time{},
 	}
 }
 
@@ -182,8 +182,11 @@ func count[T any](list []T, is func(T) bool) (n int) {
 func (n *night) lookAtModem() {
 	for _, p := range n.people {
 		phone := n.phones.Phone(p.number)
-		if rings := phone.Calls(); rings > n.watch.rings[p] || rings > 0 && phone.Status().State == modemsim.Ringing {
-			n.watch.rings[p], n.watch.rungAt[p] = rings, time.Now()
+		for phone.Calls() > len(n.watch.rings[p]) {
+			n.watch.rings[p], n.watch.rungAt[p] = append(n.watch.rings[p], time.Now()), time.Now()
+		}
+		if len(n.watch.rings[p]) > 0 && phone.Status().State == modemsim.Ringing {
+			n.watch.rungAt[p] = time.Now()
 		}
 	}
 }
