@@ -94,6 +94,7 @@ func notRun() map[quote]string {
 		{page: "figures", words: "BenchmarkPeople"}:       benchmark,
 		{page: "figures", words: "-bench Push"}:           benchmark,
 		{page: "figures", words: "BenchmarkLine"}:         benchmark,
+		{page: "figures", words: "-bench FirstCalls"}:     benchmark,
 		{page: "figures", words: "TestTheFloodNight"}:     "It runs in a source checkout, where make test-all runs it too.",
 		{page: "figures", words: "./node/basemap/roads "}: benchmark,
 		{page: "image", words: "machine-id"}:              "It needs an SSH server, and a machine id that no container manager sets.",
