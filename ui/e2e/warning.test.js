@@ -231,7 +231,7 @@ inSmallCounty((seats) => {
     await shot(desk, 'aged-roll');
     await takeReplies(rings, desk, () => qi.post(`/v1/warnings/${sent.id}/steps`, { step: 'end', version: sent.version }));
     await asksPassword.waitFor();
-    const made = (await qi.get('/v1/incidents?open=true')).incidents.filter((i) => i.category === 'other');
+    const made = (await qi.get('/v1/incidents?open=true')).incidents.filter((i) => i.category === 'help');
     assert.equal(made.length, 1);
     await qi.post(`/v1/incidents/${made[0].id}/events`, { kind: 'cancelled', reason: '已回电，没事' });
 
