@@ -1,35 +1,22 @@
-// A voice gateway on loopback through which people ring a station's line. It takes no calls.
-import { randomUUID } from 'node:crypto';
-import { createSocket } from 'node:dgram';
+// SIPp as the gateway of a telephone line, on loopback.
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { claimPorts } from './ports.js';
 
-async function bound() {
-  const socket = createSocket('udp4').unref().bind(0, '127.0.0.1');
-  await once(socket, 'listening');
-  return socket;
-}
+const inRepository = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+const host = '127.0.0.1';
 
-/** Restarts a station with a line, and resolves to a function that rings it from a number. */
-export async function connectLine(county, station) {
-  const [gateway, free] = await Promise.all([bound(), bound()]);
-  const [own, line] = [gateway, free].map((s) => s.address().port);
-  free.close();
-  await county.configure(station, `carriers:\n  sip: {gateway: "127.0.0.1:${own}", listen: "127.0.0.1:${line}", lines: 2}\n`);
-  return (number) => {
-    const id = randomUUID();
-    const media = `v=0\r\no=- 1 1 IN IP4 127.0.0.1\r\ns=-\r\nc=IN IP4 127.0.0.1\r\nt=0 0\r\nm=audio ${own} RTP/AVP 8\r\n`;
-    const invite = [
-      `INVITE sip:line@127.0.0.1:${line} SIP/2.0`,
-      `Via: SIP/2.0/UDP 127.0.0.1:${own};branch=z9hG4bK${id}`,
-      'Max-Forwards: 70',
-      `From: <sip:${number}@127.0.0.1>;tag=gateway`,
-      'To: <sip:line@127.0.0.1>',
-      `Call-ID: ${id}`,
-      'CSeq: 1 INVITE',
-      `Contact: <sip:gateway@127.0.0.1:${own}>`,
-      'Content-Type: application/sdp',
-      `Content-Length: ${media.length}`,
-    ];
-    gateway.send([...invite, '', media].join('\r\n'), line, '127.0.0.1');
-  };
+/** Starts a gateway whose phones pick up, and press 2 after two seconds. settings is what station.yaml needs for it. */
+export async function startGateway() {
+  const port = await claimPorts(9);
+  const unpacked = inRepository('bin/sipp/sipp');
+  const scenario = ['-sf', inRepository('node/internal/notify/sipline/siptest/press_key.xml'), '-d', 2000, '-key', 'digit', 2];
+  const addresses = ['-bind_local', '-i', host, '-p', port, '-ci', host, '-cp', port + 2, '-mi', host, '-mp', port + 4];
+  const sipp = spawn(existsSync(unpacked) ? unpacked : 'sipp', ['-nostdin', ...scenario, ...addresses].map(String), { stdio: ['ignore', 'ignore', 'inherit'] });
+  await once(sipp, 'spawn').catch(() => {
+    throw new Error('SIPp is not there: make sipp');
+  });
+  return { settings: `carriers:\n  sip: {gateway: "${host}:${port}", listen: "${host}:${port + 1}", lines: 30}\n`, stop: () => sipp.kill('SIGKILL') };
 }
