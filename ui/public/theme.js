@@ -1,6 +1,4 @@
-// Marks a page light or dark before its styles apply: as chosen on this device, else as the page itself begins,
-// else as the device is. A file of its own, since the content security policy lets no script stand in a page; the first
-// one that runs, and in plain JavaScript for the oldest browsers.
+// Marks a page light or dark before its styles apply. For the oldest browsers; the security policy allows no inline script.
 (function () {
   'use strict';
 
@@ -35,7 +33,6 @@
   dark.addEventListener('change', function () {
     show(root.dataset.themeChoice);
   });
-  // Another page of this device has chosen.
   window.addEventListener('storage', function (e) {
     if (e.key === key) show(e.newValue);
   });

@@ -53,8 +53,8 @@ const notes: Record<Tone, [number, number, number][]> = {
   ],
 };
 
-/** How often a tone repeats until it is answered, in ms; 0 for never. */
-const repeat: Record<Tone, number> = { first: 5_000, other: 0, assigned: 10_000, lost: 0, ended: 15_000, announced: 0, answered: 0, sighted: 0, unread: 60_000 };
+/** How often a tone repeats until it is answered, in ms. The others sound once. */
+const repeat: Partial<Record<Tone, number>> = { first: 5_000, assigned: 10_000, ended: 15_000, unread: 60_000 };
 
 /** Muting always ends after this time, in ms. */
 export const longestMute = 10 * 60_000;
