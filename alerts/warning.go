@@ -44,6 +44,13 @@ type WarningTerms struct {
 	Move     bool     `cbor:"7,keyasint,omitempty" json:"move,omitempty" doc:"people must move, and villages report three numbers"`
 	Calls    bool     `cbor:"8,keyasint,omitempty" json:"calls,omitempty" doc:"text and call as for red, whatever the level"`
 	Drill    bool     `cbor:"9,keyasint,omitempty" json:"drill,omitempty"`
+	Issued   int64    `cbor:"10,keyasint,omitempty" json:"issued,omitempty" doc:"Unix time in seconds at which the authority issued it; absent: when it was passed on"`
+}
+
+// WarningVoice names the recording in which a desk says a warning's words. The sound lies beside the record.
+type WarningVoice struct {
+	SHA256  Hash `cbor:"1,keyasint" json:"sha256"`
+	Seconds int  `cbor:"2,keyasint" json:"seconds"`
 }
 
 func (t WarningTerms) check(p *problems) {
@@ -98,6 +105,7 @@ type WarningSet struct {
 	Asked   uint64       `cbor:"4,keyasint" json:"asked"` // answers to an earlier version do not count
 	Round   uint64       `cbor:"5,keyasint" json:"round"` // the version with which the present tries began
 	Ended   bool         `cbor:"6,keyasint,omitempty" json:"ended,omitempty"`
+	Voice   WarningVoice `cbor:"7,keyasint,omitzero" json:"voice,omitzero"`
 }
 
 // Kind names the body's kind.
@@ -215,6 +223,7 @@ type WarningTry struct {
 	Number  int      `cbor:"3,keyasint" json:"number"`
 	Result  string   `cbor:"4,keyasint,omitempty" json:"result,omitempty"`  // empty: it has begun
 	Answers int      `cbor:"5,keyasint,omitempty" json:"answers,omitempty"` // how often the person had answered when it began
+	Version uint64   `cbor:"6,keyasint,omitempty" json:"version,omitempty"` // of an end: the version that took his villages out, if one did
 }
 
 // Kind names the body's kind.

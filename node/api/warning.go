@@ -8,9 +8,10 @@ import (
 
 // WarningList is the answer of GET /v1/warnings.
 type WarningList struct {
-	Warnings []WarningView      `json:"warnings" doc:"open ones first, the gravest first. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end"`
+	Warnings []WarningView      `json:"warnings" doc:"open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end"`
 	MaySend  bool               `json:"may_send,omitempty" doc:"the asker is at a desk that may pass warnings on"`
 	Older    []alerts.StationID `json:"older,omitempty" doc:"for desks and admins: stations whose release is too old. No new warning can be sent while there are any"`
+	Plain    bool               `json:"plain,omitempty" doc:"for desks: a station is below format 16. Until then a warning has no recording, no village can be taken out, and only a desk that may change a warning can call again"`
 }
 
 // WarningView is a warning as one person sees it.
@@ -19,7 +20,8 @@ type WarningView struct {
 	Version     uint64              `json:"version"`
 	Asked       uint64              `json:"asked" doc:"the version since which answers count; a page rings again when it grows"`
 	Terms       alerts.WarningTerms `json:"terms" doc:"without villages; the roll has them"`
-	State       string              `json:"state" enum:"open,ended,expired"`
+	State       string              `json:"state" enum:"open,ended,expired" doc:"ended also for somebody whose village was taken out"`
+	Voice       alerts.WarningVoice `json:"voice,omitzero" doc:"for desks: the recording that calls and loudspeakers play"`
 	IssuedAt    time.Time           `json:"issued_at"`
 	ChangedAt   time.Time           `json:"changed_at" doc:"when it was last updated, or ended"`
 	Provisional bool                `json:"provisional,omitempty" doc:"this version is not on the record yet"`
@@ -44,20 +46,22 @@ type WarningConflict struct {
 
 // WarningTally counts villages. Each is in one of the four states.
 type WarningTally struct {
-	Townships int `json:"townships"`
-	Villages  int `json:"villages"`
-	Silent    int `json:"silent"`
-	Nobody    int `json:"nobody"`
-	Calling   int `json:"calling"`
-	Answered  int `json:"answered"`
+	Townships  int `json:"townships"`
+	Villages   int `json:"villages"`
+	Silent     int `json:"silent"`
+	Nobody     int `json:"nobody"`
+	Calling    int `json:"calling"`
+	Answered   int `json:"answered"`
+	LacksWords int `json:"lacks_words,omitempty" doc:"those of answered that have not had the present words"`
 }
 
 // WarningDuty is what a warning asks of one person.
 type WarningDuty struct {
-	Answer   string         `json:"answer,omitempty" enum:"got_it,away" doc:"absent: he has yet to answer"`
-	Villages []DutyVillage  `json:"villages,omitempty" doc:"those for which he is responsible"`
-	Silent   []string       `json:"silent,omitempty" doc:"for a township's person: the names of its villages that have not answered"`
-	Township *WarningPerson `json:"township,omitempty" doc:"whom to ring at the township; at a box, its duty number; absent if there is none"`
+	Answer     string         `json:"answer,omitempty" enum:"got_it,away" doc:"absent: he has yet to answer"`
+	LacksWords bool           `json:"lacks_words,omitempty" doc:"he has said got_it, but not to the present words: a page asks for it again"`
+	Villages   []DutyVillage  `json:"villages,omitempty" doc:"those for which he is responsible"`
+	Silent     []string       `json:"silent,omitempty" doc:"for a township's person: the names of its villages that have not answered"`
+	Township   *WarningPerson `json:"township,omitempty" doc:"whom to ring at the township; at a box, its duty number; absent if there is none"`
 }
 
 // DutyVillage is a village of a responsible person.
@@ -107,6 +111,7 @@ type WarningVillage struct {
 type WarningRow struct {
 	Village     WarningVillage  `json:"village"`
 	State       string          `json:"state" enum:"silent,nobody,calling,answered" doc:"silent: after all tries. nobody: there is nobody to call"`
+	LacksWords  bool            `json:"lacks_words,omitempty" doc:"it has answered, but has not had the present words by page, push, text, recording or a desk"`
 	Box         string          `json:"box" enum:"none,up,cut_off"`
 	Answer      *WarningAnswer  `json:"answer,omitempty"`
 	SentToDoor  time.Time       `json:"sent_to_door,omitzero" doc:"when a desk noted that somebody was sent"`
@@ -163,14 +168,17 @@ type WarningPerson struct {
 type WarningDraft struct {
 	ID       string              `json:"id,omitempty" pattern:"^[A-Za-z0-9._:-]{1,64}$" doc:"client-generated id; a retry with the same id sends no second warning"`
 	Version  uint64              `json:"version,omitempty" doc:"of a change: the version that the desk saw"`
-	Terms    alerts.WarningTerms `json:"terms" doc:"a change keeps every village, and whether it is a drill"`
+	Terms    alerts.WarningTerms `json:"terms" doc:"a change keeps whether it is a drill; its villages are added to those that are warned"`
+	Remove   []string            `json:"remove,omitempty" doc:"of a change: villages to take out. They are told so, and what still holds"`
+	First    []string            `json:"first,omitempty" doc:"villages that are called and texted before the others"`
+	Voice    alerts.Hash         `json:"voice,omitzero" doc:"the recording of these words. Absent in a change: the warning keeps its own, unless the words are new"`
 	AskAgain bool                `json:"ask_again,omitempty" doc:"of a change: every village answers anew. Another hazard, a higher level and a new order to move always ask that"`
 }
 
 // WarningStep is the body of POST /v1/warnings/{id}/steps.
 type WarningStep struct {
 	Version uint64 `json:"version" doc:"the version that the desk saw"`
-	Step    string `json:"step" enum:"call_again,end" doc:"call_again starts the tries anew for the villages that have not answered"`
+	Step    string `json:"step" enum:"call_again,end" doc:"call_again starts the tries anew for the villages of the desk's area that have not answered, or lack the words"`
 }
 
 // WarningForecast says what a draft would do.

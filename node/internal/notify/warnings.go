@@ -8,7 +8,6 @@ import (
 
 	"go.uber.org/zap"
 
-	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/incident/presence"
@@ -54,9 +53,10 @@ func (n *Notifier) warningWaysLocked() (w presence.WarningWays) {
 }
 
 // RoomFor implements warning.Ways.
-func (n *Notifier) RoomFor(way string, t alerts.WarningTerms, first bool) int {
+func (n *Notifier) RoomFor(like warning.Try) int {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	way, t, first := like.Way, like.Terms, like.First
 	w, room := n.way(way), 1
 	switch {
 	case way == api.BySMS && n.warningWaysLocked().Platform:

@@ -103,7 +103,7 @@ func (r *Room) Questions(who alerts.PersonID) (out []Question) {
 		}
 		one := r.rollOf(b)
 		d, called := one.dutyOf(who)
-		q := Question{Try: Try{Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: who, ForTownship: len(d.own) == 0}}
+		q := Question{Try: Try{Warning: b.Warning, Version: b.Version, Terms: b.Terms, Voice: b.Voice, Person: who, ForTownship: len(d.own) == 0}}
 		q.Open = called && b.open(now) && b.hasRung(who)
 		q.Awaited = q.Open && d.answer == ""
 		for _, t := range slices.Concat(b.tries[tryKey{who, api.BySMS}], b.tries[tryKey{who, api.ByCall}]) {
@@ -168,33 +168,4 @@ func (r *Room) Count(ctx context.Context, who alerts.Subject, id string, n api.W
 		answer.Answer = gotIt
 	}
 	return r.Answer(ctx, who, id, answer, byPage)
-}
-
-// showsDoors reports whether a warning opens the lifeline households to their villages' responsible people.
-func (r *Room) showsDoors(b *book) bool {
-	return b.Terms.Move && !b.Terms.Drill && b.open(r.bell.Now())
-}
-
-// Doors returns a village's lifeline households to one of its responsible people, once each reading is on file.
-func (r *Room) Doors(ctx context.Context, who alerts.Subject, id, village string) ([]api.WarningDoor, error) {
-	b, err := r.findOpen(id)
-	if err != nil {
-		return nil, err
-	}
-	e, ok := newRoll(b, r.county(0)).entry(village)
-	if !ok || !has(e.people, who.Person) {
-		return nil, notCalled()
-	}
-	if !r.showsDoors(b) {
-		return nil, problem(http.StatusForbidden, "forbidden", "households are shown only during a real warning to move", "", "只有真的要转移时，才能看要上门的人家")
-	}
-	out := []api.WarningDoor{}
-	for _, household := range e.doors {
-		if err := r.cfg.Reads.RecordRead(ctx, who, alerts.EntryRead{Person: household, Why: alerts.ReadWarning}); err != nil {
-			return nil, err
-		}
-		c, _ := r.bell.People.Contact(household)
-		out = append(out, api.WarningDoor{ID: household, Name: c.Name, Address: c.Lifeline(), Phone: c.Phone})
-	}
-	return out, nil
 }

@@ -28,6 +28,9 @@ const (
 	ByLoudspeaker = "loudspeaker"
 )
 
+// ByVoice is the way of an answer in a call that has played the whole recording.
+const ByVoice = "voice"
+
 // Result says how a try went.
 type Result string
 
@@ -43,11 +46,12 @@ const (
 	WrongNumber Result = "wrong_number"
 	NoKey       Result = "no_key"
 	Sent        Result = "sent"
+	Heard       Result = "heard" // the call has played the whole recording, with or without a key
 )
 
 // weight orders what is said of one try, as by two stations across a cut: the heaviest stands.
 func (r Result) weight() int {
-	return slices.Index([]Result{noWay, resting, begun, PutOff, Failed, Busy, NoAnswer, WrongNumber, NoKey, Sent}, r)
+	return slices.Index([]Result{noWay, resting, begun, PutOff, Failed, Busy, NoAnswer, WrongNumber, NoKey, Sent, Heard}, r)
 }
 
 func (r Result) counts() bool { return r.weight() >= Failed.weight() }

@@ -19,8 +19,8 @@ const eventEvery = 2 * time.Second
 
 // Ways are a station's lines, modem, text platform and loudspeaker.
 type Ways interface {
-	// RoomFor returns how many more tries of a warning a way takes now. A village's first goes before the others that wait.
-	RoomFor(way string, t alerts.WarningTerms, first bool) int
+	// RoomFor returns how many more tries its way takes now that are like this one in Terms, Voice, Ended and First.
+	RoomFor(like Try) int
 	// Warn makes tries, and calls Done for each.
 	Warn([]Try)
 }
@@ -31,14 +31,19 @@ type Try struct {
 	Version     uint64
 	Terms       alerts.WarningTerms
 	Person      alerts.PersonID
-	Way         string // api.BySMS also for the end
+	Way         string
 	Number      int
 	First       bool // of its village
 	ForTownship bool
 	Text        string // for a text or a modem's call, without how to answer
 	Link        string // of his page; may be empty
 	Township    string // the number to ring there; may be empty
-	Ended       bool
+	Ended       bool   // it tells of the end, or that his villages were taken out
+	Changed     bool   // he may have had other words of this warning
+	Answered    bool   // he lacks only the words
+	Voice       alerts.WarningVoice
+	// Holds are his villages' other open warnings, the gravest first: after an end all, else those that go before this one.
+	Holds []alerts.WarningTerms
 
 	round   uint64
 	way     string // as recorded

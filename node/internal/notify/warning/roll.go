@@ -37,6 +37,8 @@ type entry struct {
 	id     string // by which the warning names it
 	state  string
 	answer said
+	// lacksWords says that it has answered without having had the present words.
+	lacksWords bool
 }
 
 func newRoll(b *book, p *plan) roll {

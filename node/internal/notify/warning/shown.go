@@ -17,6 +17,7 @@ func (r *Room) List(who alerts.Subject) api.WarningList {
 	}
 	books := r.current()
 	if out.MaySend {
+		out.Plain = r.plain()
 		books = r.all()
 	}
 	for _, b := range books {
@@ -46,7 +47,7 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 	v.Terms.Villages = nil
 	if own := inAreaOf(who, entries); len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
-		v.Conflict = r.shownConflict(one, own)
+		v.Conflict, v.Voice = r.shownConflict(one, own), one.Voice
 		for _, e := range own {
 			v.Unread += len(r.unread(one.book, one.replies[e.id]))
 		}
@@ -86,15 +87,19 @@ func inAreaOf(who alerts.Subject, entries []entry) []entry {
 }
 
 func tally(entries []entry) *api.WarningTally {
-	in, townships := map[string]int{}, map[string]bool{}
+	in, townships, lacksWords := map[string]int{}, map[string]bool{}, 0
 	for _, e := range entries {
 		in[e.state]++
+		if e.lacksWords {
+			lacksWords++
+		}
 		if e.Township != "" {
 			townships[e.Township] = true
 		}
 	}
 	return &api.WarningTally{
 		Townships: len(townships), Villages: len(entries), Silent: in[silent], Nobody: in[nobody], Calling: in[calling], Answered: in[answered],
+		LacksWords: lacksWords,
 	}
 }
 
@@ -132,114 +137,4 @@ func (r *Room) nameOf(id alerts.PersonID) string {
 		return cmp.Or(c.Name, p.Name)
 	}
 	return cmp.Or(c.Name, "已离开的人员")
-}
-
-// Roll returns the villages of a desk's area.
-func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err error) {
-	if !atDesk(who) {
-		return out, notADesk()
-	}
-	b, err := r.find(id)
-	if err != nil {
-		return out, err
-	}
-	r.nameReplies()
-	one := r.rollOf(b)
-	out.Warning, _ = r.view(who, one)
-	entries := inAreaOf(who, one.entries)
-	slices.SortStableFunc(entries, func(a, b entry) int {
-		return cmp.Or(slices.Index(states, a.state)-slices.Index(states, b.state), cmp.Compare(a.Township, b.Township))
-	})
-	alive := map[alerts.StationID]bool{}
-	for _, s := range r.bell.County.Stations() {
-		alive[s.ID] = s.Alive
-	}
-	out.Rows = make([]api.WarningRow, len(entries))
-	for k, e := range entries {
-		out.Rows[k] = r.row(one, e, alive)
-		out.Rows[k].Ring = one.whomToRing(who.Person, e, out.Rows[k].People)
-		out.Total = addUp(out.Total, out.Rows[k].Numbers)
-	}
-	waits := func(row api.WarningRow) bool {
-		return slices.ContainsFunc(row.Replies, func(reply api.WarningReply) bool { return !reply.Read })
-	}
-	slices.SortStableFunc(out.Rows, func(a, b api.WarningRow) int { return trueFirst(waits(a), waits(b)) })
-	return out, nil
-}
-
-func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.WarningRow {
-	row := api.WarningRow{
-		Village: e.WarningVillage, State: e.state, Box: "none", SentToDoor: one.doors[e.id], Numbers: r.shownNumbers(one.book, e.id),
-	}
-	for _, s := range e.stations {
-		row.Loudspeaker = row.Loudspeaker || one.wasTried(api.KioskPerson(s), ByLoudspeaker)
-		switch up, hasBox := alive[s]; {
-		case up:
-			row.Box = "up"
-		case hasBox && row.Box != "up":
-			row.Box = "cut_off"
-		}
-	}
-	if e.state == answered {
-		row.Answer = &api.WarningAnswer{By: r.nameOf(e.answer.by), Way: e.answer.way, At: e.answer.at}
-	}
-	for _, p := range e.people {
-		row.People = append(row.People, one.shownPerson(p, e.id))
-	}
-	for _, same := range r.repliesOf(one.book, e.id) {
-		row.Replies = append(row.Replies, r.shownReply(one.book, same))
-	}
-	return row
-}
-
-func (r roll) shownPerson(p *person, village string) api.WarningPerson {
-	h := r.history(p.id, r.wayFor(p.id))
-	out := api.WarningPerson{Name: p.name, Phone: p.number, Role: p.role, Answer: r.answerOf(p.id, village), Tries: h.made}
-	if h.last.number > 0 {
-		out.Last, out.LastAt = cmp.Or(string(h.last.result), "begun"), h.last.at
-	}
-	uncalled := r.wayFor(p.id) == api.ByCall && (h.last.number == 0 || h.last.result == noWay)
-	if uncalled && r.wasTried(p.id, api.BySMS) {
-		out.Last = "texted"
-	}
-	return out
-}
-
-// whomToRing prefers who has answered, then who has picked up, then who has not been tried out. people are the village's.
-func (r roll) whomToRing(asker alerts.PersonID, e entry, people []api.WarningPerson) *api.WarningPerson {
-	worth := slices.DeleteFunc(slices.Clone(people), func(p api.WarningPerson) bool {
-		return p.Phone == "" || p.Last == string(WrongNumber)
-	})
-	slices.SortStableFunc(worth, func(a, b api.WarningPerson) int {
-		return cmp.Or(trueFirst(a.Answer == gotIt, b.Answer == gotIt), trueFirst(a.Answer != away, b.Answer != away),
-			trueFirst(a.Last == string(NoKey), b.Last == string(NoKey)))
-	})
-	rungOut := func(p api.WarningPerson) bool {
-		return e.state == silent && (p.Last == string(NoAnswer) || p.Last == string(Busy))
-	}
-	inVain := len(worth) == 0 || worth[0].Answer == away || rungOut(worth[0])
-	township := r.plan.townships[e.Township]
-	canRingTownship := len(township) > 0 && township[0].number != "" && !has(township, asker)
-	if inVain && canRingTownship {
-		return new(r.shownPerson(township[0], e.id))
-	}
-	if len(worth) == 0 {
-		return nil
-	}
-	return &worth[0]
-}
-
-func addUp(t *api.WarningTotal, n *api.WarningNumbers) *api.WarningTotal {
-	if n == nil {
-		return t
-	}
-	t = cmp.Or(t, &api.WarningTotal{Oldest: n.At, Newest: n.At})
-	t.Villages, t.ToMove, t.Moved, t.NeedHelp = t.Villages+1, t.ToMove+n.ToMove, t.Moved+n.Moved, t.NeedHelp+n.NeedHelp
-	if n.At.Before(t.Oldest) {
-		t.Oldest = n.At
-	}
-	if n.At.After(t.Newest) {
-		t.Newest = n.At
-	}
-	return t
 }

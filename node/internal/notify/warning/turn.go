@@ -75,7 +75,7 @@ func (c *caller) newTurn(r roll, ways Ways) *turn {
 			left -= r.spent[sender{self, way}]
 		}
 		for _, first := range []bool{true, false} {
-			t.room[slot{way, first}] = min(ways.RoomFor(way, r.Terms, first), left)
+			t.room[slot{way, first}] = min(ways.RoomFor(Try{Way: way, Terms: r.Terms, Voice: r.Voice, Ended: r.Ended, First: first}), left)
 		}
 	}
 	for of, tries := range r.spent {
@@ -194,7 +194,7 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 func (t *turn) newTry(d due, way string) Try {
 	b := t.roll.book
 	try := Try{
-		Warning: b.Warning, Version: b.Version, Terms: b.Terms, Person: d.person, Way: way, Number: d.number, First: d.first(), ForTownship: d.forTownship,
+		Warning: b.Warning, Version: b.Version, Terms: b.Terms, Voice: b.Voice, Person: d.person, Way: way, Number: d.number, First: d.first(), ForTownship: d.forTownship,
 		Ended: b.Ended, round: b.Round, way: way, answers: b.answers[d.person],
 	}
 	if b.Ended {

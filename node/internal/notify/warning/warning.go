@@ -102,16 +102,19 @@ func (r *Room) Tick(ways Ways) {
 func (r *Room) all() []*book {
 	now := r.bell.Now()
 	list := slices.DeleteFunc(slices.Collect(maps.Values(r.read())), func(b *book) bool { return now.Sub(b.end()) > alerts.WarningKeptFor })
-	gravity := func(b *book) int {
-		if b.open(now) {
-			return rankOf(b.Terms.Level)
-		}
-		return -1
-	}
 	slices.SortFunc(list, func(a, b *book) int {
-		return cmp.Or(cmp.Compare(gravity(b), gravity(a)), b.issuedAt.Compare(a.issuedAt), cmp.Compare(a.Warning, b.Warning))
+		order := trueFirst(a.open(now), b.open(now))
+		if a.open(now) && b.open(now) {
+			order = graverFirst(a.Terms, b.Terms)
+		}
+		return cmp.Or(order, b.issuedAt.Compare(a.issuedAt), cmp.Compare(a.Warning, b.Warning))
 	})
 	return list
+}
+
+// graverFirst puts real before drill, then an order to move, then the higher level.
+func graverFirst(a, b alerts.WarningTerms) int {
+	return cmp.Or(trueFirst(!a.Drill, !b.Drill), trueFirst(a.Move, b.Move), cmp.Compare(rankOf(b.Level), rankOf(a.Level)))
 }
 
 // current is all without those whose end is no news any more.

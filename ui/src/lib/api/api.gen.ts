@@ -8663,6 +8663,10 @@ export interface WarningTerms {
     | 'forest_fire'
     | 'other';
   /**
+   * Unix time in seconds at which the authority issued it; absent: when it was passed on
+   */
+  issued?: number;
+  /**
    * the authority that issued it; at most 40 characters
    */
   issuer: string;
@@ -8695,20 +8699,36 @@ export interface WarningDraft {
    */
   ask_again?: boolean;
   /**
+   * villages that are called and texted before the others
+   */
+  first?: string[];
+  /**
    * client-generated id; a retry with the same id sends no second warning
    */
   id?: string;
+  /**
+   * of a change: villages to take out. They are told so, and what still holds
+   */
+  remove?: string[];
   terms: WarningTerms;
   /**
    * of a change: the version that the desk saw
    */
   version?: number;
+  /**
+   * the recording of these words. Absent in a change: the warning keeps its own, unless the words are new
+   */
+  voice?: string;
 }
 export interface WarningDuty {
   /**
    * absent: he has yet to answer
    */
   answer?: 'got_it' | 'away';
+  /**
+   * he has said got_it, but not to the present words: a page asks for it again
+   */
+  lacks_words?: boolean;
   /**
    * for a township's person: the names of its villages that have not answered
    */
@@ -8811,7 +8831,11 @@ export interface WarningList {
    */
   older?: string[];
   /**
-   * open ones first, the gravest first. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
+   * for desks: a station is below format 16. Until then a warning has no recording, no village can be taken out, and only a desk that may change a warning can call again
+   */
+  plain?: boolean;
+  /**
+   * open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
    */
   warnings: WarningView[];
 }
@@ -8836,6 +8860,9 @@ export interface WarningView {
    * this version is not on the record yet
    */
   provisional?: boolean;
+  /**
+   * ended also for somebody whose village was taken out
+   */
   state: 'open' | 'ended' | 'expired';
   tally?: WarningTally;
   terms: WarningTerms;
@@ -8844,14 +8871,23 @@ export interface WarningView {
    */
   unread?: number;
   version: number;
+  voice?: WarningVoice;
 }
 export interface WarningTally {
   answered: number;
   calling: number;
+  /**
+   * those of answered that have not had the present words
+   */
+  lacks_words?: number;
   nobody: number;
   silent: number;
   townships: number;
   villages: number;
+}
+export interface WarningVoice {
+  seconds: number;
+  sha256: string;
 }
 export interface WarningNumbersRequest {
   moved: number;
@@ -8913,6 +8949,10 @@ export interface WarningRow {
   answer?: WarningAnswer;
   box: 'none' | 'up' | 'cut_off';
   /**
+   * it has answered, but has not had the present words by page, push, text, recording or a desk
+   */
+  lacks_words?: boolean;
+  /**
    * its loudspeaker has said the warning
    */
   loudspeaker?: boolean;
@@ -8946,7 +8986,7 @@ export interface WarningTotal {
 }
 export interface WarningStep {
   /**
-   * call_again starts the tries anew for the villages that have not answered
+   * call_again starts the tries anew for the villages of the desk's area that have not answered, or lack the words
    */
   step: 'call_again' | 'end';
   /**
