@@ -106,6 +106,7 @@ type WarningSet struct {
 	Round   uint64       `cbor:"5,keyasint" json:"round"` // the version with which the present tries began
 	Ended   bool         `cbor:"6,keyasint,omitempty" json:"ended,omitempty"`
 	Voice   WarningVoice `cbor:"7,keyasint,omitzero" json:"voice,omitzero"`
+	Removed []string     `cbor:"8,keyasint,omitempty" json:"removed,omitempty"` // the villages that this version takes out
 }
 
 // Kind names the body's kind.
@@ -118,6 +119,7 @@ func (b *WarningSet) check(p *problems) {
 	p.warning(b.Warning)
 	p.bad(b.Asked == 0 || b.Asked > b.Round || b.Round > b.Version, "want 0 < asked <= round <= version")
 	b.Terms.check(p)
+	p.villages(b.Removed)
 }
 
 // change forgets the warnings that have been over for long, and facts about none.
@@ -157,7 +159,7 @@ func (*WarningSet) change(d *Directory, now Line, _ Ref) {
 // WarningAnswered is a person's answer for his villages, or what a desk has done about one by hand.
 type WarningAnswered struct {
 	Warning  string   `cbor:"1,keyasint" json:"warning"`
-	Version  uint64   `cbor:"2,keyasint" json:"version"` // that asked him
+	Version  uint64   `cbor:"2,keyasint" json:"version"` // that he answered
 	Villages []string `cbor:"3,keyasint,omitempty" json:"villages,omitempty"`
 	Answer   string   `cbor:"4,keyasint" json:"answer"`
 	Way      string   `cbor:"5,keyasint" json:"way"`
@@ -221,7 +223,7 @@ type WarningTry struct {
 	Person  PersonID `cbor:"1,keyasint" json:"person"`
 	Way     string   `cbor:"2,keyasint" json:"way"`
 	Number  int      `cbor:"3,keyasint" json:"number"`
-	Result  string   `cbor:"4,keyasint,omitempty" json:"result,omitempty"`  // empty: it has begun
+	Result  string   `cbor:"4,keyasint,omitempty" json:"result,omitempty"`  // empty: it has begun. again, renumbered: none up to Number counts
 	Answers int      `cbor:"5,keyasint,omitempty" json:"answers,omitempty"` // how often the person had answered when it began
 	Version uint64   `cbor:"6,keyasint,omitempty" json:"version,omitempty"` // of an end: the version that took his villages out, if one did
 }

@@ -19,14 +19,13 @@ type caller struct {
 	number string           // in its plain spelling; empty if it was withheld
 	people []alerts.Contact // all whom the number fits; none: a stranger
 
-	warned   []warning.Question // the open warnings: those that he has not answered, if there are any
-	informed bool               // he has had a warning, and owes it no answer
-	// warningLast says that a bare answer is for warned: no alarm has asked him since.
-	warningLast bool
+	asked  []warning.Question // the warnings about which he was texted or called, also those that are over
+	warned []warning.Question // the open ones: those that he has not answered, if there are any
 
-	texted   ladderKey // the latest summons that a text can answer; zero: none
-	summoned bool      // such a summons is open
-	sealed   bool      // one of his summonses is to a sealed incident
+	texted     ladderKey // the latest summons that a text can answer; zero: none
+	summoned   bool      // such a summons is open
+	summonedAt time.Time // when the latest open one was texted
+	sealed     bool      // one of his summonses is to a sealed incident
 
 	called     ladderKey // the summons that a ring most likely returns; zero: none
 	calledWave int
@@ -63,26 +62,46 @@ func isLifeline(c alerts.Contact) bool { return c.Lifeline() != "" }
 // callerAt finds who has a number, and what alarms and warnings have asked him.
 func (n *Notifier) callerAt(from string) caller {
 	s := caller{number: sheet.PlainPhone(from), people: n.peopleAt(from)}
-	var asked []warning.Question
 	for _, c := range s.people {
 		if n.numberOf(c.ID) == c.Phone { // else the contacts file has had him asked at another number
-			asked = append(asked, n.cfg.Warnings.Questions(c.ID)...)
+			s.asked = append(s.asked, n.cfg.Warnings.Questions(c.ID)...)
 		}
 	}
-	unanswered := slices.ContainsFunc(asked, func(q warning.Question) bool { return q.Awaited })
-	s.informed = len(asked) > 0 && !unanswered
-	s.warned = slices.DeleteFunc(asked, func(q warning.Question) bool { return !q.Open || q.Awaited != unanswered })
+	unanswered := slices.ContainsFunc(s.asked, func(q warning.Question) bool { return q.Awaited })
+	s.warned = slices.DeleteFunc(slices.Clone(s.asked), func(q warning.Question) bool { return !q.Open || q.Awaited != unanswered })
 
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.findSummonsesLocked(&s)
-	open := n.openFor(s.number, nil)
-	s.summoned = len(open) > 0
-	s.warningLast = slices.ContainsFunc(s.warned, func(q warning.Question) bool {
-		askedSince := func(l *ladder) bool { return l.step(api.BySMS).At.After(q.Heard) }
-		return s.texted == ladderKey{} || q.Awaited && !slices.ContainsFunc(open, askedSince)
-	})
+	for _, l := range n.openFor(s.number, nil) {
+		if s.summoned = true; l.step(api.BySMS).At.After(s.summonedAt) {
+			s.summonedAt = l.step(api.BySMS).At
+		}
+	}
 	return s
+}
+
+// meantBy returns the one warning that a text can answer, for each who has the number: the one that it names, else the latest that
+// waits for his answer. There is none if he has not had its present words: the text is about others.
+func (s caller) meantBy(text string) []warning.Question {
+	if len(s.asked) == 0 {
+		return nil
+	}
+	takes := func(q warning.Question) bool { return q.Open && !q.Heard.IsZero() && q.Fit(text) >= 0 }
+	meant := slices.MinFunc(s.asked, func(a, b warning.Question) int {
+		return cmp.Or(b.Fit(text)-a.Fit(text), trueFirst(takes(a), takes(b)), trueFirst(a.Awaited, b.Awaited), b.Heard.Compare(a.Heard))
+	})
+	if !takes(meant) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(s.asked), func(q warning.Question) bool { return q.Warning != meant.Warning || !q.Open })
+}
+
+// lastAsked reports whether a bare answer is for one of some warnings: no alarm has asked him since.
+func (s caller) lastAsked(some []warning.Question) bool {
+	return slices.ContainsFunc(some, func(q warning.Question) bool {
+		return s.texted == ladderKey{} || q.Awaited && !s.summonedAt.After(q.Heard)
+	})
 }
 
 // findSummonsesLocked adds what the ladders know of a sender. A ring means an open summons before one that is over, one that he
@@ -126,22 +145,22 @@ func (s caller) has(number string) bool {
 
 // names returns those with which the sender may sign his answer to a warning.
 func (s caller) names() (out []string) {
-	for _, q := range s.warned {
+	for _, q := range s.asked {
 		out = append(out, q.Names...)
 	}
 	return out
 }
 
-// toWarning returns what a reply tells the sender's warnings. The words that a warning asks for are its code.
-func (s caller) toWarning(r reply) choice {
+// toWarning returns what a reply tells the warning that it means. The words that a warning asks for are its code.
+func (s caller) toWarning(r reply, meant []warning.Question) choice {
 	switch {
-	case len(s.warned) == 0 || r.code > 0:
+	case len(meant) == 0 || r.code > 0:
 		return unsaid
 	case r.here != unsaid && max(r.digit, r.goes) == unsaid:
 		return r.here
-	case !s.warningLast:
+	case !s.lastAsked(meant):
 		return unsaid
-	case r.agrees && max(r.digit, r.here, r.goes) != no && s.warned[0].Awaited: // 好的 does not take 不在 back
+	case r.agrees && max(r.digit, r.here, r.goes) != no && meant[0].Awaited: // 好的 does not take 不在 back
 		return yes
 	}
 	return max(r.digit, r.here) // in doubt the village is not taken for awake
@@ -166,5 +185,6 @@ func (s caller) saysNothing(r reply) bool {
 	if len(s.people) == 0 {
 		return !r.more
 	}
-	return r.onlyPolite() && (s.informed || cmp.Or(s.texted, s.called) != ladderKey{})
+	owes := slices.ContainsFunc(s.asked, func(q warning.Question) bool { return q.Awaited && !q.Heard.IsZero() })
+	return r.onlyPolite() && (len(s.asked) > 0 && (!owes || r.here == yes) || cmp.Or(s.texted, s.called) != ladderKey{})
 }

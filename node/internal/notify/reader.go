@@ -12,6 +12,7 @@ import (
 	"hivemesh/node/internal/notify/lifeline"
 	"hivemesh/node/internal/notify/phrases"
 	"hivemesh/node/internal/notify/sipline"
+	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers/modem"
 	"hivemesh/node/textfile"
 )
@@ -32,12 +33,12 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 		return nil
 	}
 	s := n.callerAt(t.From)
-	r := readReply(t.Body, s.names()...)
+	r, meant := readReply(t.Body, s.names()...), s.meantBy(t.Body)
 	var taken bool
 	var err error
-	switch toWarning := s.toWarning(r); {
+	switch toWarning := s.toWarning(r, meant); {
 	case toWarning != unsaid:
-		taken, err = n.answerWarnings(ctx, s, r, toWarning == yes)
+		taken, err = n.answerWarnings(ctx, s, meant, r, toWarning == yes)
 		r.more = r.more || r.goes == no // a warning has not asked that
 	case s.answersSummons(r):
 		taken, err = n.answerSummons(ctx, s.number, r, t.Stored)
@@ -62,9 +63,9 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 }
 
 // answerWarnings records an answer by text. taken is false if a warning has refused it.
-func (n *Notifier) answerWarnings(ctx context.Context, s caller, r reply, here bool) (taken bool, _ error) {
+func (n *Notifier) answerWarnings(ctx context.Context, s caller, meant []warning.Question, r reply, here bool) (taken bool, _ error) {
 	taken = true
-	for _, q := range s.warned {
+	for _, q := range meant {
 		var refused *api.Problem
 		if err := n.answerWarning(ctx, q.Try, here, api.BySMS); errors.As(err, &refused) {
 			taken = false
@@ -162,7 +163,7 @@ func (n *Notifier) passOn(ctx context.Context, s caller, way, words string) (hea
 	switch about := cmp.Or(s.texted, s.called); {
 	case returned:
 		m.About = s.called.Incident
-	case way == api.BySMS && (s.sealed || len(s.warned) == 0 || s.summoned && !s.warningLast):
+	case way == api.BySMS && (s.sealed || len(s.warned) == 0 || s.summoned && !s.lastAsked(s.warned)):
 		m.About, m.Person = about.Incident, about.Person
 	}
 	return n.cfg.PassOn(ctx, m)

@@ -253,7 +253,7 @@ func TestWhereNoStationCanCallAWarningIsTextedAgain(t *testing.T) {
 		}
 		n.draft.Terms.Advice = "改去体育馆"
 		n.took(p.warnings.Change(p.t.Context(), n.desk, n.id, n.draft))
-		if got := p.gets(leader, 30*time.Second, red); !strings.Contains(fmt.Sprint(got), "体育馆") {
+		if got := p.gets(leader, 30*time.Second, "洪水红色预警有更新。"); !strings.Contains(fmt.Sprint(got), "体育馆") {
 			p.t.Errorf("%q lacks the new words", got)
 		}
 		numbers := api.WarningNumbersRequest{Village: n.draft.Terms.Villages[0], ToMove: 5}
@@ -279,7 +279,7 @@ func TestSomebodyWhoRingsBackHearsTheWarningAndAnswers(t *testing.T) {
 }
 
 func TestAWarningsWaysGrowWithItsLevel(t *testing.T) {
-	const orange = "洪水橙色预警。县防指发布，到1月2日08:00：看好河堤。请回复“收到”，不在村里回“不在”。https://post.example/patrol"
+	const orange = "洪水橙色预警有更新。县防指发布，到1月2日08:00：看好河堤。请回复“收到”，不在村里回“不在”。https://post.example/patrol"
 	atThePost(t, func(p *post) {
 		n := p.beforeWarning("yellow")
 		p.change(api.PersonChange{ID: leader, Rest: &alerts.Rest{AwayUntil: time.Now().Add(time.Hour)}})

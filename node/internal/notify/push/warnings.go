@@ -44,6 +44,9 @@ func (p *Pusher) warningMessages(k ntfy.Key, who alerts.PersonID, notices []warn
 		case n.News:
 			m.Priority = popsUp
 		}
+		if n.LacksWords {
+			m.Actions = []ntfy.Action{button("收到", true)}
+		}
 		if n.Link != "" {
 			m.Actions = append(m.Actions, ntfy.Action{Label: "查看", Path: n.Link, View: true})
 		}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -13,9 +12,6 @@ import (
 
 // maxChanges limits how often a person's answers or numbers for one warning are taken: each is in every station's memory.
 const maxChanges = 500
-
-// thankedWithin is how long after a warning's end a 收到 is taken to acknowledge that: one that ends at night is read in the morning.
-const thankedWithin = 12 * time.Hour
 
 // Answer records a person's own answer, or a desk's by hand. way is how an own answer came. Saying the same again changes nothing.
 func (r *Room) Answer(ctx context.Context, who alerts.Subject, id string, a api.WarningAnswerRequest, way string) (api.WarningView, error) {
@@ -27,20 +23,21 @@ func (r *Room) Answer(ctx context.Context, who alerts.Subject, id string, a api.
 		return api.WarningView{}, changedMeanwhile()
 	}
 	one := r.rollOf(b)
-	body := &alerts.WarningAnswered{Warning: id, Version: b.Asked, Answer: a.Answer, Way: way, Earlier: b.answers[who.Person]}
+	body := &alerts.WarningAnswered{Warning: id, Version: min(a.Version, b.Version), Answer: a.Answer, Way: way, Earlier: b.answers[who.Person]}
 	known := false
 	if a.Answer == reached || a.Answer == sentToDoor {
 		e, ok := one.entry(a.Village)
 		if !ok || !e.inAreaOf(who) {
 			return api.WarningView{}, notYours("这个村不在这条预警里，或不在您的辖区")
 		}
-		body.Villages, body.Way, known = []string{e.id}, byDesk, e.state == answered
+		body.Villages, body.Way, known = []string{e.id}, byDesk, e.settled()
 	} else {
 		d, called := one.dutyOf(who.Person)
 		if !called && !b.hasRung(who.Person) { // else his township's villages have answered meanwhile
 			return api.WarningView{}, notCalled()
 		}
-		body.Villages, body.Told, known = ids(d.own), ids(d.silent), !called || d.answer == a.Answer
+		bringsWords := d.lacksWords && carriesWords(way) && body.Version > b.contacts[who.Person].words
+		body.Villages, body.Told, known = ids(d.own), ids(d.silent), !called || d.answer == a.Answer && !bringsWords
 	}
 	if known {
 		return r.viewOf(who, id)
@@ -85,43 +82,6 @@ func (r *Room) AnswerByPhone(ctx context.Context, who alerts.PersonID, id string
 	return err
 }
 
-// Question is a warning about which somebody was texted or called.
-type Question struct {
-	Try
-	Open    bool      // it takes his answer
-	Awaited bool      // and has none yet
-	Heard   time.Time // by this station's clock, when he last got a text or picked up; zero: never
-	Names   []string  // his own and his villages', each before its short form
-}
-
-// Questions returns the warnings about which a person was texted or called, the gravest first, until thankedWithin after their end.
-func (r *Room) Questions(who alerts.PersonID) (out []Question) {
-	now := r.bell.Now()
-	for _, b := range r.all() {
-		if now.Sub(b.end()) > thankedWithin || !b.hasRung(who) && !b.texted[who] {
-			continue
-		}
-		one := r.rollOf(b)
-		d, called := one.dutyOf(who)
-		q := Question{Try: Try{Warning: b.Warning, Version: b.Version, Terms: b.Terms, Voice: b.Voice, Person: who, ForTownship: len(d.own) == 0}}
-		q.Open = called && b.open(now) && b.hasRung(who)
-		q.Awaited = q.Open && d.answer == ""
-		for _, t := range slices.Concat(b.tries[tryKey{who, api.BySMS}], b.tries[tryKey{who, api.ByCall}]) {
-			if at := time.Now().Add(t.at.Sub(now)); (t.result == Sent || t.result == NoKey) && at.After(q.Heard) {
-				q.Heard = at
-			}
-		}
-		for _, e := range d.own {
-			q.Names = append(q.Names, e.Name, one.plan.people[who].name)
-			if short := strings.TrimSuffix(e.Name, "村"); strings.Trim(short, "0123456789") != "" {
-				q.Names = append(q.Names, short)
-			}
-		}
-		out = append(out, q)
-	}
-	return out
-}
-
 // HomeOf returns the name and place of the village for which a person is responsible, else of his home. The place may be nil.
 func (r *Room) HomeOf(who alerts.PersonID) api.StationInfo {
 	p := r.county(planKeptFor)
@@ -135,7 +95,7 @@ func (r *Room) HomeOf(who alerts.PersonID) api.StationInfo {
 	return api.StationInfo{}
 }
 
-// hasRung reports whether a person may have had a text or call since everybody was asked.
+// hasRung reports whether a person may have had a text or call with the present words.
 func (b *book) hasRung(who alerts.PersonID) bool {
 	return slices.ContainsFunc([]string{api.BySMS, api.ByCall}, func(way string) bool {
 		last := b.history(who, way).last

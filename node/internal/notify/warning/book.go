@@ -19,47 +19,10 @@ const (
 
 	byPage = "page"
 	byDesk = "desk"
-	byEnd  = "end" // the text that says that it is over
+
+	byEnd     = "end" // the text that says that it is over
+	byEndCall = "end_call"
 )
-
-// The ways of a try, besides api.BySMS and api.ByCall, which is by a modem.
-const (
-	ByLine        = "line"
-	ByLoudspeaker = "loudspeaker"
-)
-
-// ByVoice is the way of an answer in a call that has played the whole recording.
-const ByVoice = "voice"
-
-// Result says how a try went.
-type Result string
-
-// The results. The first four are no tries in the sense of maxTries.
-const (
-	noWay       Result = "no_way"
-	resting     Result = "resting"
-	begun       Result = ""
-	PutOff      Result = "put_off"
-	Failed      Result = "failed"
-	Busy        Result = "busy"
-	NoAnswer    Result = "no_answer"
-	WrongNumber Result = "wrong_number"
-	NoKey       Result = "no_key"
-	Sent        Result = "sent"
-	Heard       Result = "heard" // the call has played the whole recording, with or without a key
-)
-
-// weight orders what is said of one try, as by two stations across a cut: the heaviest stands.
-func (r Result) weight() int {
-	return slices.Index([]Result{noWay, resting, begun, PutOff, Failed, Busy, NoAnswer, WrongNumber, NoKey, Sent, Heard}, r)
-}
-
-func (r Result) counts() bool { return r.weight() >= Failed.weight() }
-
-func (r Result) wentOut() bool { return r.weight() > Failed.weight() }
-
-// lacksWay reports whether no station could make the try. One that can will make the next.
-func (r Result) lacksWay() bool { return r == noWay || r == resting }
 
 // events are those of one warning.
 type events struct {
@@ -119,12 +82,14 @@ type book struct {
 	lastSaid map[alerts.PersonID]time.Time
 	answers  map[alerts.PersonID]int // how often each has answered since everybody was asked
 	byHand   map[string]said         // by village: a desk has reached somebody
+	handed   map[string]uint64       // by village: the latest version that a desk has passed on by hand, whenever it was asked
 	misled   map[string]bool         // by village: it has answered words that lost
 	doors    map[string]time.Time
 	numbers  map[string]counted
 	tries    map[tryKey][]try // of this round, by number
-	earlier  map[tryKey]bool  // made in an earlier round since everybody was asked
-	texted   map[alerts.PersonID]bool
+	upTo     map[markKey]int
+	tried    map[tryKey]bool // it has gone out with the present words
+	contacts map[alerts.PersonID]contact
 	spent    map[sender]int             // tries of this round
 	facts    map[alerts.PersonID]int    // events by their maker
 	replies  map[string][]*alerts.Event // by village, the oldest first
@@ -150,38 +115,12 @@ type counted struct {
 	provisional bool
 }
 
-// tryKey has api.ByCall for the line too.
-type tryKey struct {
-	person alerts.PersonID
-	way    string
-}
-
-func keyOf(person alerts.PersonID, way string) tryKey {
-	if way == ByLine {
-		way = api.ByCall
-	}
-	return tryKey{person, way}
-}
-
-type try struct {
-	number  int
-	result  Result
-	by      sender
-	at      time.Time
-	answers int // that the person had given when it began
-}
-
-// sender is one way of one station.
-type sender struct {
-	station alerts.StationID
-	way     string
-}
-
 // fold returns nil while only facts have arrived.
 func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book {
 	b := &book{
 		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
-		tries: map[tryKey][]try{}, earlier: map[tryKey]bool{}, texted: map[alerts.PersonID]bool{}, spent: map[sender]int{},
+		tries: map[tryKey][]try{}, tried: map[tryKey]bool{}, contacts: map[alerts.PersonID]contact{}, spent: map[sender]int{},
+		upTo: map[markKey]int{}, handed: map[string]uint64{},
 		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{},
 		misled: map[string]bool{}, replies: map[string][]*alerts.Event{}, read: map[replyKey]bool{}, versions: foldVersions(ev),
 	}
@@ -219,6 +158,7 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 			}
 		}
 	}
+	b.settleTries()
 	return b
 }
 
@@ -228,6 +168,13 @@ func byTime(a, b *alerts.Event) int {
 
 func (b *book) takeAnswer(e *alerts.Event, a *alerts.WarningAnswered) {
 	now := said{answer: a.Answer, way: a.Way, by: e.Actor, at: e.At, earlier: a.Earlier}
+	if a.Answer == gotIt {
+		c := b.contacts[e.Actor]
+		if c.woken = true; carriesWords(a.Way) && !b.isVoid(e) {
+			c.words = max(c.words, a.Version)
+		}
+		b.contacts[e.Actor] = c
+	}
 	switch {
 	case a.Answer == sentToDoor: // he is on his way, whatever the version
 		for _, v := range a.Villages {
@@ -237,49 +184,35 @@ func (b *book) takeAnswer(e *alerts.Event, a *alerts.WarningAnswered) {
 		for _, v := range a.Villages {
 			b.misled[v] = true
 		}
-	case a.Version < b.Asked:
 	case a.Answer == reached:
 		for _, v := range a.Villages {
-			b.byHand[v] = cmp.Or(b.byHand[v], now)
+			if b.handed[v] = max(b.handed[v], a.Version); a.Version >= b.askedOf(v) {
+				b.byHand[v] = cmp.Or(b.byHand[v], now)
+			}
 		}
-	default:
+	case a.Version >= b.Asked:
 		b.lastSaid[e.Actor], b.answers[e.Actor] = e.At, max(b.answers[e.Actor], a.Earlier+1)
 		for k, v := range slices.Concat(a.Villages, a.Told) {
 			now.ofTownship = k >= len(a.Villages)
-			if key := (answerKey{e.Actor, v}); a.Earlier >= b.said[key].earlier {
+			if key := (answerKey{e.Actor, v}); a.Earlier >= b.said[key].earlier && a.Version >= b.askedOf(v) {
 				b.said[key] = now
 			}
 		}
 	}
 }
 
-func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
-	key, now := keyOf(t.Person, t.Way), try{t.Number, Result(t.Result), sender{e.Station, t.Way}, e.At, t.Answers}
-	if t.Way == api.BySMS && now.result == Sent {
-		b.texted[t.Person] = true
-	}
-	if b.isVoid(e) {
-		return
-	}
-	if round != b.Round {
-		if round >= b.Asked && round < b.Round && now.result.wentOut() {
-			b.earlier[key] = true
-		}
-		return
-	}
-	switch now.result {
-	case begun:
-		b.spent[now.by]++
-	case PutOff:
-		b.spent[now.by]--
-	}
-	list := b.tries[key]
-	k, found := slices.BinarySearchFunc(list, t.Number, func(t try, number int) int { return t.number - number })
-	if !found {
-		b.tries[key] = slices.Insert(list, k, now)
-	} else if now.result.weight() > list[k].result.weight() {
-		list[k] = now
-	}
+// carriesWords reports whether who answers in this way has had the words of the version that he answers.
+func carriesWords(way string) bool { return way != api.BySMS && way != api.ByCall }
+
+// askedOf returns the version since which a village's answers count.
+func (b *book) askedOf(village string) uint64 { return max(b.Asked, b.back[village]) }
+
+// wordedFor returns the earliest version whose words will do for a village.
+func (b *book) wordedFor(village string) uint64 { return max(b.worded, b.back[village]) }
+
+// lacksWords reports whether somebody has said 收到 for a village without having had the present words.
+func (b *book) lacksWords(who alerts.PersonID, village string) bool {
+	return b.answerOf(who, village) == gotIt && b.contacts[who].words < b.wordedFor(village)
 }
 
 // end returns when the warning was ended, or expires.
@@ -302,9 +235,9 @@ func (b *book) state(now time.Time) string {
 	return "expired"
 }
 
-func rankOf(level string) int {
-	return slices.Index([]string{"blue", "yellow", "orange", "red"}, level)
-}
+var levels = []string{"blue", "yellow", "orange", "red"}
+
+func rankOf(level string) int { return slices.Index(levels, level) }
 
 // wayFor is wayOf for one person: once a line has called him in place of a text, it goes on.
 func (b *book) wayFor(who alerts.PersonID) string {

@@ -2,6 +2,7 @@ package warning
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 )
 
 // A station puts a try on the record before it makes it, so that no station repeats it. It leaves a try to those before it in
@@ -48,6 +50,7 @@ type Try struct {
 	round   uint64
 	way     string // as recorded
 	answers int    // that the person had given
+	end     uint64 // the version that took his villages out, or theEnd
 }
 
 // tryID names a try.
@@ -64,7 +67,11 @@ func (t Try) id() tryID { return tryID{t.Warning, t.round, keyOf(t.Person, t.way
 func (t Try) Name() string { return fmt.Sprint(t.id()) }
 
 func (t Try) note(result Result) alerts.WarningTry {
-	return alerts.WarningTry{Person: t.Person, Way: t.way, Number: t.Number, Result: string(result), Answers: t.answers}
+	note := alerts.WarningTry{Person: t.Person, Way: t.way, Number: t.Number, Result: string(result), Answers: t.answers}
+	if t.end != theEnd {
+		note.Version = t.end
+	}
+	return note
 }
 
 // caller has this station's timers. Only results is used outside the tick.
@@ -74,6 +81,7 @@ type caller struct {
 	timers    map[timer]time.Time // when each was first seen
 	used      map[timer]time.Time // those of this tick
 	underWay  map[tryID]bool
+	planned   *plan // at the last tick, while there are warnings
 
 	resultsMu sync.Mutex
 	results   []ended
@@ -106,7 +114,7 @@ func (c *caller) age(t timer) time.Duration {
 // Wanted reports whether a try is still of use. One that has started outlasts its round: somebody may be listening.
 func (r *Room) Wanted(t Try, started bool) bool {
 	b := r.read()[t.Warning]
-	if b == nil || t.Version < b.Asked {
+	if b == nil || t.Version < b.worded && !t.Ended {
 		return false
 	}
 	key := keyOf(t.Person, t.way)
@@ -115,12 +123,13 @@ func (r *Room) Wanted(t Try, started bool) bool {
 	}
 	switch open := b.open(r.bell.Now()); {
 	case t.Ended:
-		return true
+		return b.contacts[t.Person].end < t.end && (t.end == theEnd || len(r.rollOf(b).outOf(t.Person, r.bell.Now())) > 0)
 	case !open, t.Way == ByLoudspeaker:
 		return open
 	}
 	d, called := r.rollOf(b).dutyOf(t.Person)
-	return called && d.answer == ""
+	bringsWords := t.Way == api.BySMS || t.Answered
+	return called && (d.answer == "" || bringsWords && (d.lacksWords || t.ForTownship))
 }
 
 // Done takes the result of a try.
@@ -130,24 +139,37 @@ func (r *Room) Done(t Try, result Result) {
 	r.caller.results = append(r.caller.results, ended{t, result})
 }
 
+// justReached reports whether this station has reached somebody with the present words, and has yet to record that.
+func (c *caller) justReached(b *book, who alerts.PersonID) bool {
+	c.resultsMu.Lock()
+	defer c.resultsMu.Unlock()
+	return slices.ContainsFunc(c.results, func(r ended) bool {
+		return r.Warning == b.Warning && r.Person == who && r.Version >= b.worded && r.result.reached()
+	})
+}
+
 func (c *caller) tick(current []*book, ways Ways) {
 	if time.Since(c.lastEvent) < eventEvery-time.Second/2 {
 		return
 	}
 	c.resultsMu.Lock()
 	results := c.results
-	c.results = nil
 	c.resultsMu.Unlock()
+	before := c.planned
+	if c.planned = nil; len(current) > 0 {
+		c.planned = c.county(planKeptFor)
+	}
 	c.timers, c.used = c.used, map[timer]time.Time{}
 	for _, b := range current {
-		var notes []alerts.WarningTry
+		notes := map[uint64][]alerts.WarningTry{b.Round: c.renumbered(b, before)}
 		for _, r := range results {
-			if r.Warning == b.Warning && r.round == b.Round {
-				notes = append(notes, r.note(r.result))
+			if r.Warning == b.Warning && (r.round == b.Round || r.result.reached()) { // who has had earlier words is told of the end
+				notes[r.round] = append(notes[r.round], r.note(r.result))
 			}
 		}
 		tries, more := c.choose(c.rollOf(b), ways)
-		if c.record(b, append(notes, more...)) && len(tries) > 0 {
+		notes[b.Round] = append(notes[b.Round], more...)
+		if c.record(b, notes) && len(tries) > 0 {
 			for _, t := range tries {
 				c.underWay[t.id()] = true
 			}
@@ -157,18 +179,32 @@ func (c *caller) tick(current []*book, ways Ways) {
 	for _, r := range results {
 		delete(c.underWay, r.id())
 	}
+	c.resultsMu.Lock()
+	defer c.resultsMu.Unlock()
+	c.results = c.results[len(results):]
 }
 
-// record reports whether the notes are in the pending set.
-func (c *caller) record(b *book, notes []alerts.WarningTry) bool {
-	for part := range slices.Chunk(notes, alerts.MaxWarningTries) {
-		body := &alerts.WarningTried{Warning: b.Warning, Round: b.Round, Tries: part}
-		c.lastEvent = time.Now()
-		e := alerts.Event{Cell: c.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Prev: b.pending[b.Round], Kind: body.Kind(), Body: body}
-		if _, err := c.bell.Door.Make(e); err != nil {
+// record reports whether the notes of each round are in the pending set.
+func (c *caller) record(b *book, notes map[uint64][]alerts.WarningTry) bool {
+	for _, round := range slices.Sorted(maps.Keys(notes)) {
+		if len(notes[round]) > 0 {
+			c.lastEvent = time.Now()
+		}
+		if err := c.noteTries(b, round, notes[round]); err != nil {
 			c.cfg.Log.Warn("tries of a warning not recorded; another station will make them", zap.String("warning", b.Warning), zap.Error(err))
 			return false
 		}
 	}
 	return true
+}
+
+func (r *Room) noteTries(b *book, round uint64, notes []alerts.WarningTry) error {
+	for part := range slices.Chunk(notes, alerts.MaxWarningTries) {
+		body := &alerts.WarningTried{Warning: b.Warning, Round: round, Tries: part}
+		e := alerts.Event{Cell: r.cfg.Peer.HomeCell(), Incident: alerts.DirectoryID, Prev: b.pending[round], Kind: body.Kind(), Body: body}
+		if _, err := r.bell.Door.Make(e); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -123,6 +123,18 @@ func (r *Room) Change(ctx context.Context, who alerts.Subject, id string, d api.
 func (r *Room) Step(ctx context.Context, who alerts.Subject, id string, s api.WarningStep) (api.WarningView, error) {
 	r.deciding.Lock()
 	defer r.deciding.Unlock()
+	if s.Step != "end" && atDesk(who) && !r.plain() {
+		b, err := r.findOpen(id)
+		if err == nil && s.Version != b.Version {
+			err = changedMeanwhile()
+		} else if err == nil {
+			err = r.callAgain(who, b)
+		}
+		if err != nil {
+			return api.WarningView{}, err
+		}
+		return r.viewOf(who, id)
+	}
 	b, err := r.toChange(who, id, s.Version)
 	if err != nil {
 		return api.WarningView{}, err
@@ -162,6 +174,10 @@ func (r *Room) decide(ctx context.Context, who alerts.Subject, set *alerts.Warni
 	var after []alerts.Hash
 	if old != nil {
 		after = old.pending[old.Version]
+		set.Removed = slices.DeleteFunc(slices.Clone(old.Terms.Villages), func(id string) bool { return slices.Contains(set.Terms.Villages, id) })
+		if slices.ContainsFunc(set.Terms.Villages, func(id string) bool { return old.left[id] != nil }) {
+			set.Round = set.Version // what was sent before its end will not do
+		}
 	}
 	return r.submit(ctx, who, set, after...)
 }

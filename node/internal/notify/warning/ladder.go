@@ -10,7 +10,7 @@ import (
 
 // Everybody is shown, pushed and texted a warning at once. Calls go to a village's first person, to him again, and then to the
 // others. The township is tried when the village is silent. Once it has answered, those who have not are called once. Where a warning
-// is only texted, a line calls whoever cannot be texted within TextWithin.
+// is only texted, a line calls whoever cannot be texted within TextWithin. Whoever has answered and lacks the words gets them first.
 
 // TextWithin is how long somebody may have to wait for his text before a line calls him.
 const TextWithin = 15 * time.Minute
@@ -29,19 +29,20 @@ const (
 // againAfter is the wait between two tries of one person, by way.
 var againAfter = map[string]time.Duration{
 	api.ByCall: time.Minute, api.BySMS: 5 * time.Minute, byPage: 10 * time.Minute, ByLoudspeaker: 5 * time.Minute,
-	byEnd: 5 * time.Minute,
+	byEnd: 5 * time.Minute, byEndCall: time.Minute,
 }
 
 // urgency orders the tries that wait for a line.
 type urgency int
 
 const (
-	inPlaceOfAway urgency = iota
+	forWords urgency = iota // his village has answered, and lacks them
+	inPlaceOfAway
 	firstOfVillage
 	nextOfVillage
 	overdue
 	courtesy // the village has answered
-	again
+	repeat
 )
 
 // due is a try that should be made now.
@@ -50,11 +51,14 @@ type due struct {
 	who         *person // nil: a loudspeaker
 	number      int
 	urgency     urgency
-	village     int  // its place in the warning
-	forTownship bool // he is told of silent villages
-	ifNoText    bool // a call that is made only if his text is late
-	lackedWay   bool // the try before found no way
-	noWayHere   bool // nor did that of the village's first person
+	village     int           // its place in the warning
+	forTownship bool          // he is told of silent villages
+	ifNoText    bool          // a call that is made only if his text is late
+	answered    bool          // he lacks only the words
+	end         uint64        // the version that took his village out, or theEnd
+	after       time.Duration // how long it waits for another way to tell him
+	lackedWay   bool          // the try before found no way
+	noWayHere   bool          // nor did that of the village's first person
 }
 
 func (d due) first() bool { return d.urgency <= firstOfVillage }
@@ -66,6 +70,8 @@ type ladder struct {
 	age func(tryKey, try) time.Duration
 	// lost reports whether a try that has begun will never end.
 	lost func(tryKey, try) bool
+	// plain says that no end may be called.
+	plain bool
 
 	out  []due
 	seen map[tryKey]bool
@@ -79,8 +85,11 @@ func (l *ladder) dueTries(now time.Time) []due {
 		case l.open(now):
 			l.climb(k, e)
 		case l.Ended:
-			l.tellEnd(k, slices.Concat(e.people, l.plan.townships[e.Township]))
+			l.tellEnd(k, e, theEnd)
 		}
+	}
+	for k, e := range l.justOut(now) {
+		l.tellEnd(k, e, setOf(l.left[e.id]).Version)
 	}
 	slices.SortStableFunc(l.out, func(a, b due) int { return cmp.Compare(a.urgency, b.urgency) })
 	return l.out
@@ -93,6 +102,9 @@ func (l *ladder) climb(k int, e entry) {
 		answer, way := l.answerOf(p.id, e.id), l.wayFor(p.id)
 		if answer == away {
 			next = inPlaceOfAway
+		}
+		if l.lacksWords(p.id, e.id) {
+			l.bringWords(due{who: p, village: k}, e)
 		}
 		if answer != "" {
 			continue
@@ -117,6 +129,21 @@ func (l *ladder) climb(k int, e entry) {
 	}
 	l.callTownship(k, e)
 	l.announce(k, e)
+}
+
+// bringWords texts somebody who has answered, and calls him if there is a recording. Pages and pushes ask by themselves.
+func (l *ladder) bringWords(d due, e entry) {
+	way := wayOf(l.Terms)
+	if d.answered = true; e.settled() {
+		d.urgency = courtesy
+	}
+	if d.tryKey = (tryKey{d.who.id, api.BySMS}); way != byPage && d.who.reachable(d.way) {
+		l.repeated(d)
+	}
+	if d.way, d.ifNoText = api.ByCall, way == api.BySMS; way != byPage && d.who.reachable(d.way) && l.Voice.Seconds > 0 {
+		d.urgency = max(d.urgency, firstOfVillage)
+		l.repeated(d)
+	}
 }
 
 // textBesideCalls adds one text to a person's calls, and repeats it where no station can call.
@@ -165,10 +192,14 @@ func (l *ladder) callTownship(k int, e entry) {
 		how = firstOfVillage
 	}
 	for _, p := range l.plan.townships[e.Township] {
-		if l.answerOf(p.id, e.id) != "" || has(e.people, p.id) {
+		d := due{tryKey: tryKey{p.id, l.wayFor(p.id)}, who: p, village: k, urgency: how, forTownship: true}
+		s := l.said[answerKey{p.id, e.id}]
+		if s.answer == gotIt && (s.way == api.ByCall || s.way == ByVoice) && p.reachable(api.BySMS) { // no call names the villages
+			l.once(due{tryKey: tryKey{p.id, api.BySMS}, who: p, village: k, forTownship: true, answered: true})
+		}
+		if s.answer != "" || has(e.people, p.id) {
 			continue
 		}
-		d := due{tryKey: tryKey{p.id, l.wayFor(p.id)}, who: p, village: k, urgency: how, forTownship: true}
 		if p.reachable(d.way) {
 			l.repeated(d)
 		}
@@ -183,19 +214,11 @@ func (l *ladder) announce(k int, e entry) {
 		return
 	}
 	for _, s := range e.stations {
-		d := due{tryKey: tryKey{api.KioskPerson(s), ByLoudspeaker}, village: k}
+		d := due{tryKey: tryKey{api.KioskPerson(s), ByLoudspeaker}, village: k, urgency: firstOfVillage}
 		if e.state == answered {
 			l.once(d)
 		} else {
 			l.repeated(d)
-		}
-	}
-}
-
-func (l *ladder) tellEnd(k int, people []*person) {
-	for _, p := range people {
-		if l.texted[p.id] && p.reachable(api.BySMS) {
-			l.once(due{tryKey: tryKey{p.id, byEnd}, who: p, village: k})
 		}
 	}
 }
@@ -213,12 +236,11 @@ func (l *ladder) repeated(d due) {
 		return
 	}
 	waited := l.age(d.tryKey, h.last)
-	underWay := h.last.number > 0 && h.last.result == begun && !l.lost(d.tryKey, h.last)
-	if underWay || waited < d.pauseAfter(h) {
+	if l.underWay(d.tryKey) || waited < d.pauseAfter(h) {
 		return
 	}
 	if h.made > 0 {
-		d.urgency = again
+		d.urgency = repeat
 		if waited >= overdueAfter || d.forTownship {
 			d.urgency = overdue
 		}
@@ -227,13 +249,18 @@ func (l *ladder) repeated(d due) {
 	l.seen[d.tryKey], l.out = true, append(l.out, d)
 }
 
+func (l *ladder) underWay(key tryKey) bool {
+	last := l.history(key.person, key.way).last
+	return last.number > 0 && last.result == begun && !l.lost(key, last)
+}
+
 func (d due) pauseAfter(h history) time.Duration {
 	switch {
 	case h.last.result == PutOff:
 		return putOffFor
 	case !h.last.result.counts():
 		return 0
-	case h.made == 0: // he has answered, for other villages
+	case h.made == 0: // he has answered since, or was told of another village's end
 		return againAfter[api.ByCall]
 	}
 	return againAfter[d.way]

@@ -2,6 +2,7 @@ package warning
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"hivemesh/alerts"
@@ -29,6 +30,7 @@ type roll struct {
 	*book
 	plan    *plan
 	entries []entry // in the order of the warning's villages
+	out     []entry // those that were taken out
 }
 
 // entry is one village on a roll.
@@ -43,18 +45,27 @@ type entry struct {
 
 func newRoll(b *book, p *plan) roll {
 	r := roll{book: b, plan: p}
-	first := map[string]said{} // also of people who have left since
+	first, hasWords := map[string]said{}, map[string]bool{} // also by people who have left since
 	for key, s := range r.said {
-		had, ok := first[key.village]
-		earlier := !ok || cmp.Or(s.at.Compare(had.at), cmp.Compare(s.by, had.by)) < 0
-		if s.answer == gotIt && !s.ofTownship && earlier {
+		if s.answer != gotIt || s.ofTownship {
+			continue
+		}
+		if had, ok := first[key.village]; !ok || cmp.Or(s.at.Compare(had.at), cmp.Compare(s.by, had.by)) < 0 {
 			first[key.village] = s
 		}
+		hasWords[key.village] = hasWords[key.village] || !b.lacksWords(key.person, key.village)
 	}
+	warned := map[*village]bool{}
 	for _, id := range r.Terms.Villages {
 		e := entry{village: r.plan.village(id), id: id, answer: cmp.Or(first[id], r.byHand[id])}
 		e.state = r.stateOf(e)
-		r.entries = append(r.entries, e)
+		e.lacksWords = e.state == answered && !hasWords[id] && b.handed[id] < b.wordedFor(id)
+		r.entries, warned[e.village] = append(r.entries, e), true
+	}
+	for _, id := range slices.Sorted(maps.Keys(b.left)) {
+		if v := p.village(id); !warned[v] { // else it is back, under a newer id
+			r.out = append(r.out, entry{village: v, id: id})
+		}
 	}
 	return r
 }
@@ -93,7 +104,9 @@ func (b *book) history(who alerts.PersonID, way string) (h history) {
 		if t.result.counts() && t.answers >= b.answers[who] {
 			h.made++
 		}
-		h.last = t
+		if h.last = t; tellsEnd(way) && t.result == Sent { // another of his villages may follow
+			h.made = 0
+		}
 	}
 	return h
 }
@@ -109,20 +122,21 @@ func (b *book) failed(s sender, key tryKey) bool {
 	})
 }
 
-// wasTried reports whether a way has tried a person since everybody was asked.
-func (b *book) wasTried(who alerts.PersonID, way string) bool {
-	key := tryKey{who, way}
-	return b.earlier[key] || slices.ContainsFunc(b.tries[key], func(t try) bool { return t.result.wentOut() })
-}
+// wasTried reports whether a way has tried a person with the present words.
+func (b *book) wasTried(who alerts.PersonID, way string) bool { return b.tried[tryKey{who, way}] }
+
+// settled reports whether the village has answered, and has the words.
+func (e entry) settled() bool { return e.state == answered && !e.lacksWords }
 
 // needsTownship reports whether the village is past its own people.
 func (e entry) needsTownship() bool { return e.state == silent || e.state == nobody }
 
 // duty is what a warning asks of one person.
 type duty struct {
-	own    []entry // the villages for which he is responsible
-	silent []entry // those of his township that need it
-	answer string
+	own        []entry // the villages for which he is responsible
+	silent     []entry // those of his township that need it
+	answer     string
+	lacksWords bool
 }
 
 // dutyOf returns false for somebody whom the warning does not call.
@@ -133,7 +147,7 @@ func (r roll) dutyOf(who alerts.PersonID) (d duty, called bool) {
 	var answers []string
 	for _, e := range r.entries {
 		if has(e.people, who) {
-			d.own = append(d.own, e)
+			d.own, d.lacksWords = append(d.own, e), d.lacksWords || r.lacksWords(who, e.id)
 		} else if e.needsTownship() && has(r.plan.townships[e.Township], who) {
 			d.silent = append(d.silent, e)
 		} else {

@@ -70,7 +70,7 @@ func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.Warni
 func (r roll) shownPerson(p *person, village string) api.WarningPerson {
 	h := r.history(p.id, r.wayFor(p.id))
 	out := api.WarningPerson{Name: p.name, Phone: p.number, Role: p.role, Answer: r.answerOf(p.id, village), Tries: h.made}
-	if h.last.number > 0 {
+	if h.last.number > 0 && h.last.result != again {
 		out.Last, out.LastAt = cmp.Or(string(h.last.result), "begun"), h.last.at
 	}
 	uncalled := r.wayFor(p.id) == api.ByCall && (h.last.number == 0 || h.last.result == noWay)

@@ -56,7 +56,16 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		v.Mine = r.shownDuty(one, d)
 	}
 	home := cmp.Or(one.plan.around[r.bell.County.CurrentHome(who.Home)], one.plan.around[who.Station])
-	return v, v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home })
+	if v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home }) {
+		return v, true
+	}
+	for _, e := range one.justOut(now) {
+		if e.village == home || has(e.people, who.Person) || e.inAreaOf(who) {
+			v.State, v.ChangedAt = "ended", one.left[e.id].At
+			return v, true
+		}
+	}
+	return v, false
 }
 
 func (r *Room) shownConflict(one roll, own []entry) *api.WarningConflict {
@@ -104,7 +113,7 @@ func tally(entries []entry) *api.WarningTally {
 }
 
 func (r *Room) shownDuty(one roll, d duty) *api.WarningDuty {
-	out := &api.WarningDuty{Answer: d.answer, Silent: names(d.silent)}
+	out := &api.WarningDuty{Answer: d.answer, LacksWords: d.lacksWords && d.answer == gotIt, Silent: names(d.silent)}
 	if r.cfg.DutyNumber != "" && len(d.own) > 0 { // a box holds the numbers of its own people only
 		out.Township = &api.WarningPerson{Name: "派出所值班室", Phone: r.cfg.DutyNumber, Role: alerts.Dispatcher}
 	}

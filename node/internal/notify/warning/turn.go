@@ -27,15 +27,17 @@ type turn struct {
 	textIn  map[alerts.PersonID]time.Duration // how long each of them waits for those before it
 	quiet   map[sender]time.Duration
 	resting func(alerts.PersonID) string
+	open    []roll
 	posts   bool // a post that may have a line is in reach
 	// clerkAfter is how long this station, if it is a post, leaves the clerk's notes to the posts before it.
 	clerkAfter time.Duration
 }
 
-// slot is a way's room for first tries, or for the others.
+// slot is a way's room for first tries, for ends, or for the others.
 type slot struct {
 	way   string
 	first bool
+	ended bool
 }
 
 // choose returns the tries that this station makes now, and what it records.
@@ -45,15 +47,18 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 	if !hasWay && !c.bell.Self.Kind.Trusted() {
 		return nil, nil
 	}
-	l := ladder{roll: r, age: t.ageOf, lost: t.lost}
+	l := ladder{roll: r, age: t.ageOf, lost: t.lost, plain: c.plain()}
 	for _, d := range l.dueTries(c.bell.Now()) {
 		waited := c.age(timer{tryID: tryID{r.Warning, r.Round, d.tryKey, d.number}, result: isDue})
-		if t.noteText(d); d.ifNoText && !t.textIsLate(d, waited) {
+		if t.noteText(d); d.ifNoText && !t.textIsLate(d, waited) || waited < d.after {
 			continue
 		}
-		if way := t.ownWay(d, waited); way != "" {
-			t.room[slot{way, true}]--
-			t.room[slot{way, false}]--
+		if way := t.ownWay(d, waited-d.after); way != "" {
+			for s := range t.room {
+				if s.way == way {
+					t.room[s]--
+				}
+			}
 			try := t.newTry(d, way)
 			tries, notes = append(tries, try), append(notes, try.note(begun))
 		} else if result, is := t.clerksNote(d, waited); is {
@@ -65,27 +70,29 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 
 func (c *caller) newTurn(r roll, ways Ways) *turn {
 	self := c.bell.Self.Station
-	t := &turn{caller: c, roll: r, senders: c.senders(), quiet: map[sender]time.Duration{}, resting: c.bell.People.Resting(c.bell.Now())}
+	t := &turn{caller: c, roll: r, senders: c.senders(), quiet: map[sender]time.Duration{}, open: c.openRolls(), resting: c.bell.People.Resting(c.bell.Now())}
 	t.room, t.load, t.textIn = map[slot]int{}, newLoad(t.senders, r.spent), map[alerts.PersonID]time.Duration{}
 	for _, way := range []string{ByLine, api.ByCall, api.BySMS, ByLoudspeaker} {
 		left := t.senders.budget(sender{self, way})
 		if way == ByLoudspeaker {
 			left = 1
-		} else if !r.Ended { // whoever was texted is told of the end
+		} else {
 			left -= r.spent[sender{self, way}]
 		}
-		for _, first := range []bool{true, false} {
-			t.room[slot{way, first}] = min(ways.RoomFor(Try{Way: way, Terms: r.Terms, Voice: r.Voice, Ended: r.Ended, First: first}), left)
+		for _, s := range []slot{{way, true, false}, {way, false, false}, {way, false, true}} {
+			if s.ended { // ends go beyond the budget
+				left = t.senders.budget(sender{self, way})
+			}
+			t.room[s] = min(ways.RoomFor(Try{Way: way, Terms: r.Terms, Voice: r.Voice, First: s.first, Ended: s.ended}), left)
 		}
 	}
 	for of, tries := range r.spent {
 		age := c.age(timer{tryID: tryID{warning: r.Warning, round: r.Round, number: tries}, of: of})
-		if of.way == byEnd {
-			of.way = api.BySMS
-		}
-		for _, key := range []sender{of, {way: of.way}} {
-			if had, ok := t.quiet[key]; !ok || age < had {
-				t.quiet[key] = age
+		for _, way := range meansOf(of.way) {
+			for _, key := range []sender{{of.station, way}, {way: way}} {
+				if had, ok := t.quiet[key]; !ok || age < had {
+					t.quiet[key] = age
+				}
 			}
 		}
 	}
@@ -99,6 +106,17 @@ func (c *caller) newTurn(r roll, ways Ways) *turn {
 		}
 	}
 	return t
+}
+
+// meansOf returns the ways by which a try that is recorded so can have been made. The first is that of its order.
+func meansOf(way string) []string {
+	switch way {
+	case byEnd:
+		return []string{api.BySMS}
+	case byEndCall:
+		return []string{api.ByCall, ByLine}
+	}
+	return []string{way}
 }
 
 func (t *turn) ageOf(key tryKey, of try) time.Duration {
@@ -136,17 +154,16 @@ func (t *turn) textIsLate(d due, waited time.Duration) bool {
 
 // ownWay returns the way by which this station makes a try now, or "".
 func (t *turn) ownWay(d due, waited time.Duration) string {
-	self, way := t.bell.Self.Station, d.way
+	self, way := t.bell.Self.Station, meansOf(d.way)[0]
+	hasRoom := func(way string) bool { return t.room[slot{way, d.first(), d.end > 0}] > 0 }
 	switch {
-	case way == ByLoudspeaker && d.person == api.KioskPerson(self) && t.room[slot{way, d.first()}] > 0:
+	case way == ByLoudspeaker && d.person == api.KioskPerson(self) && hasRoom(way):
 		return way
 	case way == ByLoudspeaker, way == byPage, t.rests(d):
 		return ""
-	case way == byEnd:
-		way = api.BySMS
 	}
 	order := t.senders.order(d.village, d.who, way)
-	if way == api.ByCall && wayOf(t.roll.Terms) != api.ByCall {
+	if way == api.ByCall && d.end == 0 && (d.answered || wayOf(t.roll.Terms) != api.ByCall) { // a modem plays no recording
 		order = t.senders.shared(d.village, ByLine)
 	} else if way == api.ByCall && t.posts && !t.bell.Self.Kind.Trusted() {
 		order = slices.Insert(order, 0, anyLine)
@@ -160,7 +177,7 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 			silence = waited
 		}
 		hasTurn := before == 0 || silence >= time.Duration(before)*standInAfter
-		if s.station == self && t.room[slot{s.way, d.first()}] > 0 && hasTurn {
+		if s.station == self && hasRoom(s.way) && hasTurn {
 			return s.way
 		}
 		if quiet, known := t.quiet[s]; known {
@@ -174,7 +191,7 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 	way := t.roll.wayFor(d.person)
 	switch {
-	case !t.bell.Self.Kind.Trusted() || d.way != way || waited < t.clerkAfter:
+	case !t.bell.Self.Kind.Trusted() || d.way != way || d.answered || waited < t.clerkAfter:
 		return "", false
 	case t.rests(d):
 		return resting, !d.lackedWay
@@ -192,22 +209,17 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 }
 
 func (t *turn) newTry(d due, way string) Try {
-	b := t.roll.book
-	try := Try{
-		Warning: b.Warning, Version: b.Version, Terms: b.Terms, Voice: b.Voice, Person: d.person, Way: way, Number: d.number, First: d.first(), ForTownship: d.forTownship,
-		Ended: b.Ended, round: b.Round, way: way, answers: b.answers[d.person],
-	}
-	if b.Ended {
-		try.way = byEnd
+	r := t.roll
+	try := r.tryFor(d.person, t.open, d.end, t.bell.Now())
+	try.Way, try.Number, try.First, try.ForTownship, try.Answered = way, d.number, d.first(), d.forTownship, d.answered
+	try.round, try.way, try.answers = r.Round, way, r.answers[d.person]
+	if try.Ended {
+		try.way = d.way
 	}
 	if d.who != nil {
-		var duty duty
-		if d.forTownship {
-			duty, _ = t.roll.dutyOf(d.person)
-		}
-		try.Text, try.Link = b.headline()+"。"+b.message(duty), t.linkFor(d.who)
-		if of := t.roll.plan.townships[t.roll.entries[d.village].Township]; len(of) > 0 && !d.forTownship {
-			try.Township = of[0].number
+		try.Link = t.linkFor(d.who)
+		if !try.Ended && !d.forTownship && len(r.plan.townships[r.entries[d.village].Township]) > 0 {
+			try.Township = r.plan.townships[r.entries[d.village].Township][0].number
 		}
 	}
 	return try

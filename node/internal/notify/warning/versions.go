@@ -17,15 +17,19 @@ import (
 type versions struct {
 	*alerts.WarningSet               // the version in force
 	event              *alerts.Event // of that version
-	worded             uint64        // the latest version that changed the words, or asked again
+	worded             uint64        // the latest version that changed the words, replaced their recording, or asked again
 	issuedAt           time.Time
 	changedAt          time.Time
+	rang               bool // a version was texted or called
 
 	stood    map[uint64]*alerts.WarningSet
 	pending  map[uint64][]alerts.Hash // by version: the Prev of what is built on it
 	lost     map[alerts.Hash]*alerts.WarningSet
 	added    []string  // the villages of those that lost
 	conflict *conflict // until the words change
+
+	left map[string]*alerts.Event // by village: the version that took it out
+	back map[string]uint64        // by village: the version that put it back. It was told of the end, so it is asked anew
 }
 
 // conflict is a change that has lost, and the version that stood instead.
@@ -33,7 +37,10 @@ type conflict struct{ lost, won *alerts.Event }
 
 // foldVersions chooses among the pending versions as the leader will.
 func foldVersions(ev *events) versions {
-	v := versions{stood: map[uint64]*alerts.WarningSet{}, pending: map[uint64][]alerts.Hash{}, lost: map[alerts.Hash]*alerts.WarningSet{}}
+	v := versions{
+		stood: map[uint64]*alerts.WarningSet{}, pending: map[uint64][]alerts.Hash{}, lost: map[alerts.Hash]*alerts.WarningSet{},
+		left: map[string]*alerts.Event{}, back: map[string]uint64{},
+	}
 	for _, l := range ev.recorded {
 		switch {
 		case setOf(&l.Event) == nil:
@@ -57,6 +64,7 @@ func foldVersions(ev *events) versions {
 			v.lose(e)
 		}
 	}
+	v.added = slices.DeleteFunc(v.added, func(id string) bool { return v.left[id] != nil })
 	if len(v.added) > 0 && !v.Ended { // an end was not meant for villages of which its maker did not know
 		v.WarningSet = widened(*v.WarningSet, v.added)
 	}
@@ -85,12 +93,22 @@ func (v *versions) win(e *alerts.Event) {
 	if !alike(set, v.WarningSet) {
 		v.changedAt = e.At
 	}
-	if v.WarningSet == nil || set.Ended || set.Asked != v.Asked || !sameWords(set.Terms, v.Terms) {
+	if v.WarningSet == nil || set.Asked != v.Asked || !sameWords(set.Terms, v.Terms) || v.Voice.Seconds > 0 && set.Voice != v.Voice {
 		v.worded, v.conflict = set.Version, nil
 	}
-	if v.conflict != nil && alike(set, setOf(v.conflict.lost)) { // it was sent again
+	if set.Ended || v.conflict != nil && alike(set, setOf(v.conflict.lost)) { // it was sent again
 		v.conflict = nil
 	}
+	for _, id := range set.Removed {
+		v.left[id] = e
+	}
+	for _, id := range set.Terms.Villages {
+		if v.left[id] != nil {
+			v.back[id] = set.Version
+			delete(v.left, id)
+		}
+	}
+	v.rang = v.rang || wayOf(set.Terms) != byPage
 	v.WarningSet, v.event, v.stood[set.Version] = set, e, set
 }
 
@@ -102,7 +120,8 @@ func (v *versions) lose(e *alerts.Event) {
 	}
 	agrees := set.Ended && v.Ended || alike(set, v.WarningSet)
 	losesVillages := v.Ended && slices.ContainsFunc(set.Terms.Villages, func(id string) bool { return !slices.Contains(v.Terms.Villages, id) })
-	if !agrees && (losesVillages || !alike(set, madeFrom)) {
+	keepsVillages := !v.Ended && slices.ContainsFunc(set.Removed, func(id string) bool { return v.left[id] == nil })
+	if keepsVillages || !agrees && (losesVillages || !alike(set, madeFrom)) {
 		v.conflict = &conflict{lost: e, won: v.event}
 	}
 	v.lost[e.ID], v.added = set, append(v.added, set.Terms.Villages...)
@@ -110,12 +129,13 @@ func (v *versions) lose(e *alerts.Event) {
 
 // alike reports whether two versions read the same in a village, as after a call again or a widening. b may be nil.
 func alike(a, b *alerts.WarningSet) bool {
-	return b != nil && a.Ended == b.Ended && a.Asked == b.Asked && a.Terms.Until == b.Terms.Until && sameWords(a.Terms, b.Terms)
+	return b != nil && a.Ended == b.Ended && a.Asked == b.Asked && a.Terms.Until == b.Terms.Until && a.Terms.Calls == b.Terms.Calls &&
+		sameWords(a.Terms, b.Terms)
 }
 
-// sameWords reports whether terms differ at most in where and until when they hold.
+// sameWords reports whether terms differ at most in where and when they hold, and in how they are sent.
 func sameWords(a, b alerts.WarningTerms) bool {
-	a.Villages, a.Until = b.Villages, b.Until
+	a.Villages, a.Issued, a.Until, a.Calls = b.Villages, b.Issued, b.Until, b.Calls
 	return reflect.DeepEqual(a, b)
 }
 
