@@ -14,6 +14,8 @@ import (
 const (
 	// MaxWarningVillages is what the largest counties have, and fits an envelope.
 	MaxWarningVillages = 1500
+	// MaxWarningAdvice is in characters.
+	MaxWarningAdvice = maxLine
 	// MaxWarningTries is how many tries one WarningTried lists.
 	MaxWarningTries = 100
 	// WarningKeptFor is how long the directory keeps a warning that is over. The record keeps its events.
@@ -27,15 +29,20 @@ const (
 
 // The values of a warning's hazard and level, and what can be said to it. They are stored, and part of the API.
 var (
-	hazards       = []string{"flood", "flash_flood", "rainstorm", "landslide", "typhoon", "gale", "snow", "cold", "heat", "forest_fire", "other"}
+	hazards       = append([]string{"flood", "flash_flood", "rainstorm", "landslide", "typhoon", "gale", "snow", "cold", "heat", "forest_fire", "other"}, LaterHazards()...)
 	warningLevels = []string{"blue", "yellow", "orange", "red"}
 	ownAnswers    = []string{"got_it", "away"}
 	deskAnswers   = []string{"reached", "sent_to_door"}
 )
 
+// LaterHazards returns the hazards that need FormatOrders.
+func LaterHazards() []string {
+	return []string{"sandstorm", "drought", "lightning", "hail", "frost", "fog", "haze", "road_ice"}
+}
+
 // WarningTerms is what a desk says of a warning. Its words are public, and stay in the record.
 type WarningTerms struct {
-	Hazard   string   `cbor:"1,keyasint" json:"hazard" enum:"flood,flash_flood,rainstorm,landslide,typhoon,gale,snow,cold,heat,forest_fire,other"`
+	Hazard   string   `cbor:"1,keyasint" json:"hazard" enum:"flood,flash_flood,rainstorm,landslide,typhoon,gale,snow,cold,heat,forest_fire,other,sandstorm,drought,lightning,hail,frost,fog,haze,road_ice"`
 	Level    string   `cbor:"2,keyasint" json:"level" enum:"blue,yellow,orange,red"`
 	Issuer   string   `cbor:"3,keyasint" json:"issuer" doc:"the authority that issued it; at most 40 characters"`
 	Advice   string   `cbor:"4,keyasint" json:"advice" doc:"what to do; at most 200 characters"`
@@ -59,8 +66,9 @@ func (t WarningTerms) check(p *problems) {
 	p.mistake(strings.TrimSpace(t.Issuer) == "" || !oneLine(t.Issuer), "请用一行写明发布单位", "name the issuer in one line")
 	p.text("issuer", t.Issuer, maxIssuer)
 	p.mistake(strings.TrimSpace(t.Advice) == "", "请写明要村里做什么", "advice: say what the villages are to do")
-	p.text("advice", t.Advice, maxLine)
+	p.text("advice", t.Advice, MaxWarningAdvice)
 	p.year("until", time.Unix(t.Until, 0))
+	p.year("issued", time.Unix(t.Issued, 0))
 	p.mistake(len(t.Villages) == 0, "请至少选一个村", "choose at least one village")
 	p.villages(t.Villages)
 }

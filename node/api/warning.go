@@ -168,7 +168,7 @@ type WarningPerson struct {
 type WarningDraft struct {
 	ID       string              `json:"id,omitempty" pattern:"^[A-Za-z0-9._:-]{1,64}$" doc:"client-generated id; a retry with the same id sends no second warning"`
 	Version  uint64              `json:"version,omitempty" doc:"of a change: the version that the desk saw"`
-	Terms    alerts.WarningTerms `json:"terms" doc:"a change keeps whether it is a drill; its villages are added to those that are warned"`
+	Terms    alerts.WarningTerms `json:"terms" doc:"a change keeps whether it is a drill, and issued if that is absent; its villages are added to those that are warned, unless remove names them. While the list says plain, issued is dropped, and a hazard that is listed after other goes out as other, with its name before the advice"`
 	Remove   []string            `json:"remove,omitempty" doc:"of a change: villages to take out. They are told so, and what still holds"`
 	First    []string            `json:"first,omitempty" doc:"villages that are called and texted before the others"`
 	Voice    alerts.Hash         `json:"voice,omitzero" doc:"the recording of these words. Absent in a change: the warning keeps its own, unless the words are new"`
@@ -183,6 +183,7 @@ type WarningStep struct {
 
 // WarningForecast says what a draft would do.
 type WarningForecast struct {
+	Like      []WarningLike    `json:"like,omitempty" doc:"of a new warning: open ones that it may double. A drill is never like a real one"`
 	Villages  int              `json:"villages" doc:"that would be asked to answer"`
 	People    int              `json:"people" doc:"who would be called by name"`
 	Way       string           `json:"way" enum:"page,sms,call" doc:"the strongest way: page is page and push, sms adds a text, call adds both"`
@@ -193,6 +194,12 @@ type WarningForecast struct {
 	Nobody    []WarningVillage `json:"nobody,omitempty" doc:"villages with nobody to call"`
 	Unreached []WarningMiss    `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
 	Lacks     *alerts.Text     `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`
+}
+
+// WarningLike is an open warning that shares villages with a draft, and has the same hazard or also an order to move.
+type WarningLike struct {
+	ID       string   `json:"id"`
+	Villages []string `json:"villages" doc:"all of its villages in the desk's area"`
 }
 
 // WarningMiss is somebody whom a warning's strongest way does not reach.

@@ -1,43 +1,114 @@
 package warning
 
 import (
+	"cmp"
 	"net/http"
+	"regexp"
 	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/notify/phrases"
+	"hivemesh/node/sheet"
 )
+
+// maxIssuedAhead allows for an authority whose clock is ahead of the station's.
+const maxIssuedAhead = 5 * time.Minute
+
+// wholeIdentityNumber finds one whose spaces were taken out. It wants a date of birth, or two telephone numbers would be one.
+var wholeIdentityNumber = regexp.MustCompile(`(^|\D)\d{6}(19|20)\d\d(0[1-9]|1[0-2])[0-3]\d{4}([Xx]|\d\D|\d$)`)
 
 // draft returns the version that follows old, which is nil for a new warning.
 func (r *Room) draft(who alerts.Subject, old *book, d api.WarningDraft) (*alerts.WarningSet, error) {
 	if !atDesk(who) {
 		return nil, notADesk()
 	}
+	var before alerts.WarningTerms
+	if old != nil {
+		before = old.Terms
+	}
+	var err error
+	if d.Terms, err = r.termsAfter(before, d.Terms); err != nil {
+		return nil, err
+	}
 	set := &alerts.WarningSet{Version: 1, Asked: 1, Round: 1, Terms: d.Terms}
-	set.Terms.Villages = nil
 	if old != nil {
 		set.Warning, set.Version, set.Asked, set.Round = old.Warning, old.Version+1, old.Asked, old.Round
-		set.Terms.Villages, set.Terms.Drill = slices.Clone(old.Terms.Villages), old.Terms.Drill
+		set.Terms.Drill = old.Terms.Drill
 		graver := rankOf(d.Terms.Level) > rankOf(old.Terms.Level) || d.Terms.Move && !old.Terms.Move
-		if d.AskAgain || graver || d.Terms.Hazard != old.Terms.Hazard {
+		if d.AskAgain || graver || hazardOf(d.Terms) != hazardOf(old.Terms) {
 			set.Asked, set.Round = set.Version, set.Version
 		} else if !sameWords(set.Terms, old.Terms) { // the last text of a silent village may name a shelter that is flooded now
 			set.Round = set.Version
 		}
 	}
-	var err error
-	set.Terms.Villages, err = r.villagesAfter(who, set.Terms.Villages, d)
+	set.Terms.Villages, err = r.villagesAfter(who, slices.Clone(before.Villages), d)
 	return set, err
+}
+
+// termsAfter checks what only a new version must satisfy, and returns the terms in a form that every station knows.
+func (r *Room) termsAfter(before, t alerts.WarningTerms) (alerts.WarningTerms, error) {
+	for field, text := range map[string]string{"issuer": t.Issuer, "advice": t.Advice} {
+		if sheet.IsIdentityNumber(text) || wholeIdentityNumber.MatchString(strings.Join(strings.Fields(sheet.Narrow(text)), "")) {
+			return t, invalid("terms."+field, "a warning is public and is never erased: take the identity number out", "预警人人能看到，也删不掉。请去掉里面的身份证号")
+		}
+	}
+	t.Issued = cmp.Or(t.Issued, before.Issued)
+	if age := r.bell.Now().Sub(time.Unix(t.Issued, 0)); t.Issued != before.Issued && (age < -maxIssuedAhead || age > maxDuration) {
+		return t, invalid("terms.issued", "issued must be within the last 7 days", "发布时间不能晚于现在，也不能早于 7 天前")
+	}
+	if r.plain() {
+		t.Issued = 0
+	}
+	// A warning that went out as other stays so after the upgrade, or its next update would count as new words.
+	asOther := r.plain() || before.Hazard == "other" && hazardOf(before) == t.Hazard
+	if asOther && slices.Contains(alerts.LaterHazards(), t.Hazard) && strings.TrimSpace(t.Advice) != "" {
+		t.Hazard, t.Advice = "other", labelOf(t.Hazard)+strings.TrimPrefix(t.Advice, labelOf(t.Hazard))
+		if utf8.RuneCountInString(t.Advice) > alerts.MaxWarningAdvice {
+			return t, invalid("terms.advice", "the advice must also hold the hazard's name: shorten it by 6 characters", "灾害种类要写在正文前面，合起来超过了 200 个字。请删去 6 个字")
+		}
+	}
+	return t, nil
+}
+
+// labelOf returns what begins the advice of a hazard that goes out as other. The desk's form reads it too.
+func labelOf(hazard string) string { return "（" + phrases.WarningWord(hazard).Name().Zh + "）" }
+
+// hazardOf returns the hazard that the desk chose.
+func hazardOf(t alerts.WarningTerms) string {
+	for _, h := range alerts.LaterHazards() {
+		if t.Hazard == "other" && strings.HasPrefix(t.Advice, labelOf(h)) {
+			return h
+		}
+	}
+	return t.Hazard
+}
+
+// like returns the open warnings that a new one with these terms may double, the gravest first.
+func (r *Room) like(who alerts.Subject, t alerts.WarningTerms) (out []api.WarningLike) {
+	for _, b := range r.current() {
+		sameMatter := b.Terms.Drill == t.Drill && (hazardOf(b.Terms) == hazardOf(t) || b.Terms.Move && t.Move)
+		one := api.WarningLike{ID: b.Warning}
+		for _, e := range inAreaOf(who, r.rollOf(b).entries) {
+			one.Villages = append(one.Villages, e.ID)
+		}
+		if sameMatter && b.open(r.bell.Now()) && slices.ContainsFunc(t.Villages, func(id string) bool { return slices.Contains(one.Villages, id) }) {
+			out = append(out, one)
+		}
+	}
+	return out
 }
 
 // villagesAfter returns the villages that are warned after a draft, in the order in which they are called. A village keeps the id
 // under which it was warned, and a draft may name it by any id that it has had.
 func (r *Room) villagesAfter(who alerts.Subject, warned []string, d api.WarningDraft) ([]string, error) {
-	p, chosen, place := r.county(0), map[string]bool{}, map[string]int{}
+	p, chosen, removed, place := r.county(0), map[string]bool{}, map[string]bool{}, map[string]int{}
 	for _, id := range warned {
 		chosen[p.village(id).ID] = true
 	}
-	removed := map[string]bool{}
 	for _, id := range d.Remove {
 		switch id = p.village(id).ID; {
 		case r.plain():

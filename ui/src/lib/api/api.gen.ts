@@ -8661,7 +8661,15 @@ export interface WarningTerms {
     | 'cold'
     | 'heat'
     | 'forest_fire'
-    | 'other';
+    | 'other'
+    | 'sandstorm'
+    | 'drought'
+    | 'lightning'
+    | 'hail'
+    | 'frost'
+    | 'fog'
+    | 'haze'
+    | 'road_ice';
   /**
    * Unix time in seconds at which the authority issued it; absent: when it was passed on
    */
@@ -8775,6 +8783,10 @@ export interface WarningForecast {
   asks_again?: boolean;
   lacks?: Text;
   /**
+   * of a new warning: open ones that it may double. A drill is never like a real one
+   */
+  like?: WarningLike[];
+  /**
    * SIP lines that work now
    */
   lines: number;
@@ -8806,6 +8818,13 @@ export interface WarningForecast {
    * the strongest way: page is page and push, sms adds a text, call adds both
    */
   way: 'page' | 'sms' | 'call';
+}
+export interface WarningLike {
+  id: string;
+  /**
+   * all of its villages in the desk's area
+   */
+  villages: string[];
 }
 export interface WarningVillage {
   id: string;

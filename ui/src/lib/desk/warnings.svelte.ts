@@ -68,6 +68,11 @@ export class Warnings {
     return this.#loaded.may_send ?? false;
   }
 
+  /** A station is too old for a recording, a time of issue, or taking villages out. */
+  get plain(): boolean {
+    return this.#loaded.plain ?? false;
+  }
+
   /** The stations whose release is too old for warnings. */
   get older(): string[] {
     return this.#loaded.older ?? [];

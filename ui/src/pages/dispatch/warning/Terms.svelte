@@ -3,7 +3,7 @@
   import type { WarningTerms } from '../../../lib/api/api';
   import DrillMark from '../../../parts/DrillMark.svelte';
   import WarningLevel from '../../../parts/WarningLevel.svelte';
-  import { warningKind } from '../../../words/warning';
+  import { minuteWords, warningKind } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
 
   // What a warning says. The children stand at the end of its first line.
@@ -17,7 +17,7 @@
   {@render children?.()}
 </div>
 <p>{terms.advice}</p>
-<p class="quiet facts">{facts}</p>
+<p class="quiet facts">{terms.issued ? `${say('roll.form.issued')} ${minuteWords(terms.issued * 1000)} · ` : ''}{facts}</p>
 
 <style>
   div {

@@ -4,9 +4,11 @@
   import LengthLimit from '../../../parts/LengthLimit.svelte';
   import WarningLevel from '../../../parts/WarningLevel.svelte';
   import { say } from '../../../words/words.svelte';
-  import { asksAgain, hazards, levels, longest, timeField, type Fields } from './draft';
+  import { asksAgain, hazards, levels, longest, phonesIn, timeField, type Fields } from './draft';
 
-  let { fields = $bindable(), before }: { fields: Fields; /** of a change */ before: WarningTerms | undefined } = $props();
+  let { fields = $bindable(), before, issued }: { fields: Fields; /** of a change */ before: WarningTerms | undefined; /** in seconds; 0 hides the field */ issued: number } = $props();
+
+  const phones = $derived(phonesIn(fields).filter((n) => !before || !phonesIn(before).includes(n)).join(say('roll.and')));
 
   // Limits that changed while the field is being edited would disturb the typing.
   const [min, max] = [timeField(clock.now), timeField(clock.now + longest)];
@@ -28,11 +30,15 @@
       <label class="choice"><input type="radio" name="level" required value={level} bind:group={fields.level} /><WarningLevel {level} /></label>
     {/each}
   </div>
-  <label>{say('roll.form.issuer')}<input required placeholder={say('roll.form.issuer.example')} bind:value={fields.issuer} /><LengthLimit text={fields.issuer} most={40} /></label>
+  <div class="pair">
+    <label>{say('roll.form.issuer')}<input required placeholder={say('roll.form.issuer.example')} bind:value={fields.issuer} /><LengthLimit text={fields.issuer} most={40} /></label>
+    {#if issued}<label>{say('roll.form.issued')}<input type="datetime-local" required bind:value={() => fields.issued ?? timeField(issued * 1000), (at) => (fields.issued = at)} /></label>{/if}
+  </div>
   <label>
     {say('roll.form.advice')} <small class="quiet">{say('roll.form.advice.public')}</small>
     <textarea required rows="3" bind:value={fields.advice}></textarea><LengthLimit text={fields.advice} most={200} />
   </label>
+  {#key phones}{#if phones}<label class="choice notice"><input type="checkbox" required />{say('roll.form.phone', { number: phones })}</label>{/if}{/key}
   <div>
     <label class="choice"><input type="checkbox" bind:checked={fields.move} /><span>{say('roll.form.move')} <small class="quiet">{say('roll.form.move.means')}</small></span></label>
     <label class="choice">

@@ -3,11 +3,11 @@
   import type { County } from '../../../lib/county/county.svelte';
   import type { VillageMark } from '../../../map/villages';
   import { say } from '../../../words/words.svelte';
-  import { byTownship, searchOf } from './draft';
+  import { byTownship, searchOf, type Fields } from './draft';
   import VillagesMap from './VillagesMap.svelte';
 
-  // Chooses villages from a list or on the map. Those that are warned already stay chosen.
-  let { county, villages, warned, chosen = $bindable() }: { county: County; villages: WarningVillage[]; warned: string[]; chosen: string[] } = $props();
+  // Chooses villages from a list or on the map. While the county is plain, those that are warned stay chosen.
+  let { county, villages, warned, ticked, plain, fields = $bindable() }: { county: County; villages: WarningVillage[]; warned: string[]; ticked: Set<string>; plain: boolean; fields: Fields } = $props();
 
   /** Up to so many villages are listed without unfolding their townships. */
   const few = 40;
@@ -19,13 +19,13 @@
 
   const search = $derived(searchOf(villages));
   const found = $derived(search(typed));
-  const fixed = $derived(new Set(warned));
-  const ticked = $derived(new Set([...warned, ...chosen]));
+  const fixed = $derived(new Set(plain ? warned : []));
   const marks = $derived(found.flatMap(({ id, name, place }): VillageMark[] => (place ? [{ id, name, place, look: ticked.has(id) ? 'chosen' : 'free' }] : [])));
 
   function set(ids: string[], on: boolean): void {
-    const others = chosen.filter((id) => !ids.includes(id));
-    chosen = on ? [...others, ...ids.filter((id) => !fixed.has(id))] : others;
+    const others = (list: string[]): string[] => list.filter((id) => !ids.includes(id));
+    fields.villages = [...others(fields.villages), ...ids.filter((id) => on && !warned.includes(id))];
+    fields.removed = [...others(fields.removed), ...ids.filter((id) => !on && !plain && warned.includes(id))];
   }
 
   function tap(id: string): void {
@@ -77,13 +77,14 @@
       {/each}
     </ul>
   {/if}
+  <label>{say('roll.form.first')}<input bind:value={fields.first} onkeydown={(e) => e.key === 'Enter' && e.preventDefault()} /></label>
 </section>
 
 <style>
   section {
     display: flex;
     flex-direction: column;
-    height: max(300px, min(640px, 100vh - 230px));
+    height: max(380px, min(640px, 100vh - 230px));
   }
   .line {
     display: flex;

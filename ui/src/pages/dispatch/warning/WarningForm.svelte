@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import type { WarningDraft, WarningForecast, WarningView, WarningVillage } from '../../../lib/api/api';
+  import type { WarningDraft, WarningForecast, WarningLike, WarningView, WarningVillage } from '../../../lib/api/api';
   import { Problem, Unreachable } from '../../../lib/api/client';
   import { newID } from '../../../lib/browser/ids';
   import { device } from '../../../lib/browser/storage';
@@ -11,16 +11,16 @@
   import Dialog from '../../../parts/Dialog.svelte';
   import Trouble from '../../../parts/Trouble.svelte';
   import { Explained, reasonOf } from '../../../words/reason';
-  import { minuteWords, warningTitle } from '../../../words/warning';
+  import { adviceWords, minuteWords, warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
-  import { asksAgain, byTownship, fieldsOf, isAsSent, termsOf } from './draft';
+  import { asksAgain, byTownship, fieldsOf, isAsSent, searchOf, termsOf } from './draft';
   import Terms from './Terms.svelte';
   import TermsFields from './TermsFields.svelte';
   import VillageChoice from './VillageChoice.svelte';
   import Forecast from './WarningForecast.svelte';
 
   // Passes a warning on, or changes one. Nothing is sent before its forecast has been shown.
-  const { desk, warnings, of, warned = [], sent, close }: {
+  const { desk, warnings, of: given, warned: givenVillages = [], sent, close }: {
     desk: Desk;
     warnings: Warnings;
     /** The warning to change, and its villages. */
@@ -33,7 +33,7 @@
   const issuerKey = 'hive.warning.issuer';
 
   // svelte-ignore state_referenced_locally
-  const begun = of;
+  const begun = given;
   const draft = new Draft(begun ? `warning.${begun.id}.${begun.version}` : 'warning', fieldsOf(begun?.terms, device.read(issuerKey) ?? '', clock.now));
   let fields = $state(draft.value);
   let villages = $state.raw<WarningVillage[]>();
@@ -42,9 +42,20 @@
   let busy = $state(false);
   let trouble = $state('');
   let gone = false;
+  /** The like warning that the desk has chosen to update, in place of sending a new one. Its order to move stays until she unticks it. */
+  let instead = $state.raw<WarningLike>();
 
+  const openedAt = Math.floor(clock.now / 60_000) * 60;
+  const viewOf = (like: WarningLike | undefined): WarningView | undefined => warnings.list.find((w) => w.id === like?.id);
+  const namesOf = (ids: string[] = []): string => (villages ?? []).filter((v) => ids.includes(v.id)).map((v) => v.name).join(say('roll.and'));
+  const of = $derived(given ?? viewOf(instead));
+  const warned = $derived(instead?.villages ?? givenVillages);
+  const remove = $derived(warnings.plain ? [] : fields.removed.filter((id) => warned.includes(id)));
+  const ticked = $derived(new Set([...warned, ...fields.villages].filter((id) => !remove.includes(id))));
+  const chosen = $derived(villages?.filter((v) => ticked.has(v.id)) ?? []);
+  const issued = $derived(warnings.plain ? 0 : of ? (of.terms.issued ?? Math.floor(Date.parse(of.issued_at) / 1000)) : openedAt);
   const older = $derived(of ? [] : warnings.older);
-  const overtaken = $derived(of && of.version !== begun?.version ? of : undefined);
+  const overtaken = $derived(begun && of?.version !== begun.version ? of : undefined);
 
   async function attempt(work: () => Promise<void>): Promise<void> {
     [busy, trouble] = [true, ''];
@@ -64,19 +75,21 @@
   });
 
   async function forecast(): Promise<void> {
-    const terms = termsOf(fields, warned);
-    if (!terms?.villages?.length) throw new Explained(say('roll.form.no_village'));
-    const body = { terms, ...(of ? { version: of.version, ask_again: asksAgain(fields, of.terms) } : {}) };
+    const terms = termsOf(fields, of ? (of.terms.issued ?? 0) : issued);
+    if (!terms || !(of || ticked.size)) throw new Explained(say('roll.form.no_village'));
+    const first = fields.first.trim() ? searchOf(chosen)(fields.first).map((v) => v.id) : [];
+    const body = { terms, first, ...(of ? { version: of.version, remove, ask_again: asksAgain(fields, of.terms) } : {}) };
     review = { body, forecast: await desk.client.post<WarningForecast>(`/v1/warnings/forecast${of ? `?warning=${of.id}` : ''}`, body) };
     await tick();
     summary?.focus();
   }
 
   async function send(body: WarningDraft): Promise<void> {
+    const isRetry = !of && fields.id !== '';
     fields.id ||= newID();
     const made = await desk.client.change<WarningView>(of ? `/v1/warnings/${of.id}` : '/v1/warnings', { ...body, id: fields.id }).catch(failed);
     warnings.take(made);
-    if (!isAsSent(made, body.terms)) {
+    if (isRetry && !isAsSent(made, body.terms)) {
       [fields.id, review] = ['', undefined];
       throw new Explained(say('roll.form.sent_before', { title: warningTitle(made.terms) }));
     }
@@ -102,14 +115,27 @@
 <Dialog title={of ? say('roll.change') : say('roll.send')} {close} wide>
   {#if older.length}<p class="notice" role="alert">{say('roll.form.older', { tab: say('health.tab'), stations: older.map((id) => desk.county.stationName(id)).join(say('roll.and')) })}</p>{/if}
   {#if overtaken}<p class="notice" role="alert">{say('roll.form.overtaken', { title: warningTitle(overtaken.terms), advice: overtaken.terms.advice })}</p>{/if}
+  {#if instead && of}<p class="notice" role="status">{say('roll.form.instead', { title: warningTitle(of.terms), advice: adviceWords(of.terms) })}</p>{/if}
   {#if review}
     {@const { body } = review}
     {@const { terms } = body}
     <div class="columns review" tabindex="-1" bind:this={summary}>
       <div>
+        {#if body.remove?.length}<p class="notice"><strong>{say('roll.form.removed', { n: body.remove.length })}</strong> {namesOf(body.remove)}</p>{/if}
+        {#each review.forecast.like ?? [] as like (like.id)}
+          {@const [w, shared] = [viewOf(like), like.villages.filter((id) => ticked.has(id))]}
+          {#if w}
+            <div class="notice">
+              <p><strong>{say('roll.form.like', { title: warningTitle(w.terms), issuer: w.terms.issuer, advice: adviceWords(w.terms) })}</strong></p>
+              {#if w.may_change}<button type="button" disabled={busy} onclick={() => ([instead, review, fields.move] = [like, undefined, fields.move || w.terms.move === true])}>{say('roll.form.like.update')}</button>{:else}<p>{say('roll.form.like.others')}</p>{/if}
+              <details open={shared.length <= 12}><summary>{say('roll.form.like.covers', { n: shared.length })}</summary>{namesOf(shared)}</details>
+            </div>
+          {/if}
+        {/each}
         <Terms {terms} facts="{terms.issuer} · {say('roll.until', { time: minuteWords(terms.until * 1000) })}" />
+        {#if fields.first.trim()}<p><strong>{body.first?.length ? say('roll.form.first.are', { n: body.first.length }) : say('roll.form.first.none', { typed: fields.first })}</strong> {namesOf(body.first)}</p>{/if}
         <ul aria-label={say('roll.form.villages')}>
-          {#each byTownship(villages?.filter((v) => terms.villages?.includes(v.id)) ?? []) as t (t.name)}
+          {#each byTownship(chosen) as t (t.name)}
             <li><strong>{t.name} {say('roll.form.count', { n: t.villages.length })}</strong> <span class="quiet">{t.villages.map((v) => v.name).join(say('roll.and'))}</span></li>
           {/each}
         </ul>
@@ -124,10 +150,10 @@
   {:else}
     <form onsubmit={submit}>
       <div class="columns">
-        {#if villages}<VillageChoice county={desk.county} {villages} {warned} bind:chosen={fields.villages} />
+        {#if villages}<VillageChoice county={desk.county} {villages} {warned} {ticked} plain={warnings.plain} bind:fields />
         {:else if busy}<p class="quiet">{say('app.loading')}</p>
         {:else}<p><button type="button" onclick={() => attempt(load)}>{say('signin.retry')}</button></p>{/if}
-        <TermsFields bind:fields before={of?.terms} />
+        <TermsFields bind:fields before={of?.terms} {issued} />
       </div>
       <div class="foot end">
         <Trouble said={trouble} />

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WarningTerms, WarningView } from '../../../lib/api/api';
-import { asksAgain, fieldsOf, isAsSent, searchOf, termsOf } from './draft';
+import { asksAgain, fieldsOf, isAsSent, phonesIn, searchOf, termsOf } from './draft';
 
 const now = Date.parse('2027-07-31T02:10:00+08:00');
 const terms: WarningTerms = { hazard: 'flood', level: 'red', issuer: '县防指', advice: '转移', until: now / 1000 + 3600, move: true };
@@ -8,12 +8,30 @@ const terms: WarningTerms = { hazard: 'flood', level: 'red', issuer: '县防指'
 test('a new warning has no kind or level until they are chosen', () => {
   const fields = fieldsOf(undefined, '县防指', now);
   expect(fields).toMatchObject({ issuer: '县防指', until: '2027-08-01T03:00' });
-  expect(termsOf(fields, [])).toBeUndefined();
+  expect(termsOf(fields, 0)).toBeUndefined();
 });
 
-test('a change keeps the terms and every village that is warned', () => {
+test('a change keeps the terms and their time of issue, unless the desk sets another', () => {
   const fields = { ...fieldsOf(terms, 'another issuer', now), villages: ['b', 'c'] };
-  expect(termsOf(fields, ['a', 'b'])).toEqual({ ...terms, calls: false, drill: false, villages: ['a', 'b', 'c'] });
+  expect(termsOf(fields, 60)).toEqual({ ...terms, issued: 60, calls: false, drill: false, villages: ['b', 'c'] });
+  expect(termsOf({ ...fields, issued: '2027-07-31T02:10' }, 60)?.issued).toBe(now / 1000);
+});
+
+test('a hazard that went out as other comes back as it was chosen', () => {
+  const asOther: WarningTerms = { ...terms, hazard: 'other', advice: '（道路结冰）转移\n慢行' };
+  const fields = fieldsOf(asOther, '', now);
+  expect(fields).toMatchObject({ hazard: 'road_ice', advice: '转移\n慢行' });
+  expect(asksAgain(fields, asOther)).toBe(false);
+  const made = { terms: asOther, tally: { villages: 1 } } as WarningView;
+  expect((['road_ice', 'fog'] as const).map((hazard) => isAsSent(made, { ...terms, hazard, advice: fields.advice, villages: ['a'] }))).toEqual([true, false]);
+  for (const own of [{ ...asOther, advice: '（洪水）转移' }, { ...asOther, hazard: 'snow' as const }]) expect(fieldsOf(own, '', now)).toMatchObject({ hazard: own.hazard, advice: own.advice });
+});
+
+test('telephone numbers are found as people type them, and dates and figures are not', () => {
+  const found = (advice: string): string[] => phonesIn({ issuer: '县防指', advice });
+  expect(found('打13900000002或139 0000 0003，值班０３１６－６６５０００２、6650004')).toEqual(['13900000002', '139 0000 0003', '0316-6650002', '6650004']);
+  expect(found('2027-07-31 06:00前转移1200人，雨量100-250毫米，有事打110')).toEqual([]);
+  expect(phonesIn({ issuer: '县防指6650002', advice: '' })).toEqual(['6650002']);
 });
 
 test('new advice to villages that are moving asks them again, unless the desk says otherwise', () => {

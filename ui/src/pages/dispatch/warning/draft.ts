@@ -1,10 +1,13 @@
 import type { WarningTerms, WarningView, WarningVillage } from '../../../lib/api/api';
 import { initials } from '../../../lib/county/initials';
 import { fromInput, inputTime } from '../../../lib/time/times';
+import { zh } from '../../../words/zh';
 
 // The fields of the form with which a desk passes a warning on.
 
-export const hazards = ['flood', 'flash_flood', 'rainstorm', 'landslide', 'typhoon', 'gale', 'snow', 'cold', 'heat', 'forest_fire', 'other'] as const;
+/** While a station is older, these go out as other, with their name before the advice. */
+const laterHazards = ['sandstorm', 'drought', 'lightning', 'hail', 'frost', 'fog', 'haze', 'road_ice'] as const;
+export const hazards = ['flood', 'flash_flood', 'rainstorm', 'landslide', 'typhoon', 'gale', 'snow', 'cold', 'heat', 'forest_fire', ...laterHazards, 'other'] as const;
 export const levels = ['blue', 'yellow', 'orange', 'red'] as const;
 
 const hour = 3_600_000;
@@ -21,36 +24,51 @@ export type Fields = {
   until: string;
   /** Of a change: those that are added. */
   villages: string[];
+  removed: string[];
+  /** A search for the villages that are called first. */
+  first: string;
   move: boolean;
   calls: boolean;
   drill: boolean;
   /** Undefined until the desk has chosen. */
-  askAgain?: boolean;
+  askAgain?: boolean | undefined;
+  issued?: string | undefined;
 };
 
 export const timeField = (at: number): string => inputTime(new Date(at).toISOString());
 
+/** The terms as the desk chose them. */
+function asChosen(terms: WarningTerms): WarningTerms {
+  const [, name, advice = ''] = /^（(.+?)）(.*)/s.exec(terms.advice) ?? [];
+  const hazard = terms.hazard === 'other' && laterHazards.find((h) => zh[`warning.hazard.${h}`] === name);
+  return hazard ? { ...terms, hazard, advice } : terms;
+}
+
 /** The fields of a change, or of a new warning that lasts a day. Nobody should send a kind or level that he did not choose. */
 export function fieldsOf(terms: WarningTerms | undefined, issuer: string, now: number): Fields {
-  const { hazard = '', level = '', advice = '', move = false, calls = false, drill = false } = terms ?? {};
+  const { hazard = '', level = '', advice = '', move = false, calls = false, drill = false } = terms ? asChosen(terms) : {};
   const until = timeField(terms ? terms.until * 1000 : Math.ceil(now / hour + 24) * hour);
-  return { id: '', hazard, level, issuer: terms?.issuer ?? issuer, advice, until, villages: [], move, calls, drill };
+  return { id: '', hazard, level, issuer: terms?.issuer ?? issuer, advice, until, villages: [], removed: [], first: '', move, calls, drill, askAgain: undefined, issued: undefined };
 }
 
 /** Villages that are moving must hear of another shelter, unless the desk says that the change is slight. */
-export const asksAgain = (fields: Fields, before: WarningTerms): boolean => fields.askAgain ?? (before.move === true && fields.advice.trim() !== before.advice);
+export const asksAgain = (fields: Fields, before: WarningTerms): boolean => fields.askAgain ?? (before.move === true && fields.advice.trim() !== asChosen(before).advice);
 
-/** Undefined until a kind and a level are chosen. A change keeps the villages that are warned. */
-export function termsOf({ hazard, level, issuer, advice, until, villages, move, calls, drill }: Fields, warned: string[]): WarningTerms | undefined {
+/** Undefined until a kind and a level are chosen. usual is the time of issue unless the desk has set one, in seconds. */
+export function termsOf({ hazard, level, issuer, advice, until, villages, move, calls, drill, issued }: Fields, usual: number): WarningTerms | undefined {
   if (!hazard || !level) return undefined;
-  const all = [...new Set([...warned, ...villages])];
-  return { hazard, level, issuer: issuer.trim(), advice: advice.trim(), until: fromInput(until).getTime() / 1000, villages: all, move, calls, drill };
+  const times = { until: fromInput(until).getTime() / 1000, issued: issued ? fromInput(issued).getTime() / 1000 : usual };
+  return { hazard, level, issuer: issuer.trim(), advice: advice.trim(), ...times, villages, move, calls, drill };
 }
+
+/** The telephone numbers in a warning's words. */
+export const phonesIn = ({ issuer, advice }: Pick<Fields, 'issuer' | 'advice'>): string[] =>
+  [...`${issuer}\n${advice}`.normalize('NFKC').matchAll(/(?:^|\D)(\d{3,4}[ -]\d{4}(?:[ -]?\d{3,4})?|\d{7,13})(?!\d)/g)].map((m) => m[1] ?? '');
 
 /** A retry is answered with the warning of the first attempt, even if the form was changed in between. */
 export function isAsSent(made: WarningView, sent: WarningTerms): boolean {
   const gist = (t: WarningTerms): string => JSON.stringify([t.hazard, t.level, t.issuer, t.advice, t.until, !t.move, !t.calls, !t.drill]);
-  return gist(made.terms) === gist(sent) && made.tally?.villages === sent.villages?.length;
+  return gist(asChosen(made.terms)) === gist(asChosen(sent)) && made.tally?.villages === sent.villages?.length;
 }
 
 export interface Township {
