@@ -158,7 +158,7 @@ func (n *Node) newBells(env Environment) {
 	})
 	n.notifier = notify.New(notify.Config{
 		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
-		OpenModem: env.Modem, OpenLine: env.line, PassOn: line.Take, Phrases: n.phrases.For, Voice: n.phrases,
+		OpenModem: env.Modem, OpenLine: env.line, PassOn: line.Take, Phrases: n.phrases.For, Voice: n.phrases, Recording: n.warnings.Recording,
 	})
 }
 

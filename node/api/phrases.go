@@ -27,7 +27,7 @@ type PhraseView struct {
 	Within string          `json:"within,omitempty" doc:"name of the township in which a village lies"`
 	State  PhraseState     `json:"state" enum:"missing,waiting,recorded,not_here,renamed,unused" doc:"waiting: a change is not on the record yet; not_here: this station lacks the file; renamed and unused recordings are not said"`
 	SHA256 *alerts.Hash    `json:"sha256,omitempty" doc:"of its recording"`
-	Word   string          `json:"word,omitempty" enum:"police,keys,end,drill,support,said_fine,noted,help_heard,warning_keys,warning_move,warning_silent,warning_noted,warning_red,warning_orange,warning_yellow,warning_blue,warning_flood,warning_flash_flood,warning_rainstorm,warning_landslide,warning_typhoon,warning_gale,warning_snow,warning_cold,warning_heat,warning_forest_fire,warning_other" doc:"which of the calls' own phrases this is; it then names no category, although its part says so"`
+	Word   string          `json:"word,omitempty" enum:"police,keys,end,drill,support,said_fine,noted,help_heard,warning_keys,warning_move,warning_silent,warning_changed,warning_over,warning_holds,warning_noted,warning_red,warning_orange,warning_yellow,warning_blue,warning_flood,warning_flash_flood,warning_rainstorm,warning_landslide,warning_typhoon,warning_gale,warning_snow,warning_cold,warning_heat,warning_forest_fire,warning_sandstorm,warning_drought,warning_lightning,warning_hail,warning_frost,warning_fog,warning_haze,warning_road_ice,warning_other" doc:"which of the calls' own phrases this is; it then names no category, although its part says so"`
 	Needed bool            `json:"needed,omitempty" doc:"no telephone line is used without it; for a word of warnings, not for those that need it"`
 }
 

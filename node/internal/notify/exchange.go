@@ -112,7 +112,10 @@ func (s *sending) hangUp(why error) {
 	}
 }
 
-func (s *sending) givesWayTo(o *owed) bool { return s.rank > o.rank && !s.answered }
+// mayStop reports whether it is a call, or a warning on the loudspeaker, which may take over a minute.
+func (s *sending) mayStop() bool { return s.way.calls || s.way.name == byLoudspeaker && s.rank.warns() }
+
+func (s *sending) givesWayTo(o *owed) bool { return s.mayStop() && s.rank > o.rank && !s.answered }
 
 // retry is when a message that has failed may be tried again.
 type retry struct {
@@ -161,7 +164,7 @@ func (n *Notifier) clearQueuesLocked() {
 // reviewCallsLocked ends the calls whose reason has gone: the next person is waiting for the line.
 func (n *Notifier) reviewCallsLocked() {
 	for _, s := range n.sending {
-		if s.way.calls && s.review != nil {
+		if s.mayStop() && s.review != nil {
 			if why := s.review(); why != nil {
 				s.hangUp(why)
 			}
@@ -182,7 +185,7 @@ func (n *Notifier) serveLocked() {
 			}
 			n.startLocked(w, o)
 		}
-		if w.calls && !n.outdated {
+		if (w.calls || w.name == byLoudspeaker) && !n.outdated {
 			n.makeRoomLocked(w)
 		}
 	}

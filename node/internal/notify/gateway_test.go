@@ -134,12 +134,13 @@ func (g *gateway) CanSay(c phrases.Call) (can bool) {
 func (*gateway) LacksForCalls() error                      { return nil }
 func (*gateway) SayWord(w phrases.Word) []int16            { return sound(spelled[w]) }
 func (*gateway) LacksForWarning(alerts.WarningTerms) error { return nil }
-func (*gateway) ForWarning(alerts.WarningTerms) [][]byte   { return nil }
-func (*gateway) SayWarning(t alerts.WarningTerms, toTownship bool) []int16 {
-	if toTownship {
-		return sound("silent")
+func (*gateway) ForWarning(phrases.Warning) [][]byte       { return nil }
+func (*gateway) CanSayWarning(w phrases.Warning) bool      { return !w.Ended }
+func (*gateway) SayWarning(w phrases.Warning) phrases.WarningSpeech {
+	if w.ForTownship {
+		return phrases.WarningSpeech{Say: sound("silent")}
 	}
-	return sound(t.Hazard)
+	return phrases.WarningSpeech{Say: sound(w.Terms.Hazard), AfterKey: sound("")}
 }
 func (*gateway) Say(c phrases.Call) []int16 {
 	text := c.Category + "@" + c.Place.Grid + " " + spelled[c.Then]

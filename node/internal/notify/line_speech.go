@@ -17,9 +17,9 @@ type Voice interface {
 	Say(phrases.Call) []int16
 	SayWord(phrases.Word) []int16
 	LacksForCalls() error
-	SayWarning(t alerts.WarningTerms, toTownship bool) []int16
-	ForWarning(alerts.WarningTerms) [][]byte
-	LacksForWarning(alerts.WarningTerms) error
+	CanSayWarning(phrases.Warning) bool
+	SayWarning(phrases.Warning) phrases.WarningSpeech
+	ForWarning(phrases.Warning) [][]byte
 }
 
 // wordsFor returns what the line tells a ladder's person: as much as bell.NoticeOf, and then the keys or the ending.

@@ -60,6 +60,8 @@ type Config struct {
 	Phrases func(category string, place alerts.Place) [][]byte
 	// Voice says what the line's calls say.
 	Voice Voice
+	// Recording returns the WAV file in which a desk says a warning, or nil if this station lacks it.
+	Recording func(context.Context, alerts.WarningVoice) []byte
 	// OpenLine opens the line of Settings.SIP; nil: sipline.Open.
 	OpenLine func(sipline.Config) Dialler
 }

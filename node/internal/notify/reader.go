@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"hivemesh/cluster/media"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/notify/lifeline"
 	"hivemesh/node/internal/notify/phrases"
@@ -97,14 +98,15 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 	}
 	awaited := s.awaited && speech.OnKey != nil
 	if len(s.warned) > 0 && !awaited && (speech.OnKey == nil || s.warned[0].Awaited) {
-		speech, awaited = n.warningSpeech(s.warned[0].Try), s.warned[0].Awaited
+		speech, _ = n.warningSpeech(s.warned[0].Try)
+		awaited = s.warned[0].Awaited
 	}
 	switch {
 	case n.lineTester.JustCalled(from) && !slices.ContainsFunc(s.people, isLifeline):
 		n.cfg.Monitor.Dropped(api.ByCall, "returned")
 	case awaited:
 		var answered atomic.Bool
-		onKey := speech.OnKey
+		onKey, order := speech.OnKey, time.Duration(speech.Whole)*time.Second/media.VoiceRate
 		speech.OnKey = func(one bool) []int16 {
 			answered.Store(true)
 			return onKey(one)
@@ -113,7 +115,7 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 			select {
 			case <-ctx.Done():
 			case <-n.ctx.Done():
-			case <-time.After(keyWithin):
+			case <-time.After(order + keyWithin):
 			}
 			if !answered.Load() {
 				ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyWithin)
@@ -122,7 +124,11 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 			}
 		})
 	case n.passOnRing(ctx, s) != "":
-		speech.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), speech.Say)
+		heard := n.cfg.Voice.SayWord(phrases.HelpHeard)
+		speech.Say = slices.Concat(heard, speech.Say)
+		if speech.Whole > 0 {
+			speech.Whole += len(heard)
+		}
 	}
 	return speech
 }

@@ -8,6 +8,7 @@ import (
 
 	"go.uber.org/zap"
 
+	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/incident/presence"
@@ -54,14 +55,17 @@ func (n *Notifier) warningWaysLocked() (w presence.WarningWays) {
 
 // RoomFor implements warning.Ways.
 func (n *Notifier) RoomFor(like warning.Try) int {
+	if like.Way == byLine && (n.line == nil || !n.cfg.Voice.CanSayWarning(n.wordsOf(like))) { // it may read the disk
+		return 0
+	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	way, t, first := like.Way, like.Terms, like.First
+	way, first := like.Way, like.First
 	w, room := n.way(way), 1
 	switch {
 	case way == api.BySMS && n.warningWaysLocked().Platform:
 		return platformTries - n.triesLocked(n.way(api.ByWebhook), first) - n.triesLocked(w, first)
-	case w == nil, way == byLine && n.cfg.Voice.LacksForWarning(t) != nil:
+	case w == nil:
 		return 0
 	case way == byLine:
 		room = triesAhead * warning.LinesOf(w.lines)
@@ -114,9 +118,15 @@ func (n *Notifier) tryBy(w *way, t warning.Try) *owed {
 		To: n.addressOf(t.Person, w), Person: string(t.Person), Text: tryText(w.name, t), Ended: t.Ended,
 		Key: fmt.Sprint("warning/", t.Warning, "/", t.Version, "/", t.Number),
 	}
-	o.speech = func(context.Context) sipline.Speech { return n.warningSpeech(t) }
-	o.onKey = func(here bool) { _ = n.answerWarning(n.ctx, t, here, api.ByCall) } // it is logged, and he is called again
-	o.sounds = func() [][]byte { return n.cfg.Voice.ForWarning(t.Terms) }
+	hasOrder := false
+	o.speech = func(context.Context) (s sipline.Speech) {
+		s, hasOrder = n.warningSpeech(t)
+		return s
+	}
+	if asksKey(t) {
+		o.onKey = func(here bool) { _ = n.answerWarning(n.ctx, t, here, api.ByCall) } // it is logged, and he is called again
+	}
+	o.sounds = func() [][]byte { return n.cfg.Voice.ForWarning(n.wordsOf(t)) }
 	o.keep = func() bool { return time.Since(since) < tryKeptFor && n.usable(w) && room.Wanted(t, false) }
 	o.review = func() error {
 		if !room.Wanted(t, true) {
@@ -124,15 +134,21 @@ func (n *Notifier) tryBy(w *way, t warning.Try) *owed {
 		}
 		return nil
 	}
-	o.done = func(out outcome) { room.Done(t, n.resultOf(w, out)) }
+	o.done = func(out outcome) { room.Done(t, n.resultOf(w, out, t, hasOrder)) }
 	return o
 }
+
+func asksKey(t warning.Try) bool { return !t.Ended && !t.Answered }
 
 // tryText adds how to answer.
 func tryText(way string, t warning.Try) string {
 	switch {
+	case way == api.ByCall && !asksKey(t):
+		return spoken.Replace(t.Text)
 	case t.Ended:
 		return t.Text
+	case t.Answered:
+		return t.Text + t.Link
 	case way == api.BySMS && t.ForTownship:
 		return t.Text + "请回复“收到”。" + t.Link
 	case way == api.ByCall && t.ForTownship:
@@ -153,8 +169,12 @@ var callResults = map[sipline.State]warning.Result{
 }
 
 // resultOf does not hold it against a person that the line has gone down during his call.
-func (n *Notifier) resultOf(w *way, out outcome) warning.Result {
-	switch {
+func (n *Notifier) resultOf(w *way, out outcome, t warning.Try, hasOrder bool) warning.Result {
+	switch heard := out.state == sipline.HeardOut || out.state == sipline.KeyPressed; {
+	case heard && hasOrder:
+		return warning.Heard
+	case heard && t.Ended:
+		return warning.Sent
 	case out.stopped != nil, out.failed != nil && !n.usable(w):
 		return warning.PutOff
 	case out.failed != nil:
@@ -165,13 +185,31 @@ func (n *Notifier) resultOf(w *way, out outcome) warning.Result {
 	return warning.Sent
 }
 
-func (n *Notifier) warningSpeech(t warning.Try) sipline.Speech {
-	return sipline.Speech{Say: n.cfg.Voice.SayWarning(t.Terms, t.ForTownship), OnKey: func(here bool) []int16 {
-		if n.answerWarning(n.ctx, t, here, api.ByCall) != nil {
+func (n *Notifier) wordsOf(t warning.Try) phrases.Warning {
+	order := func() []byte {
+		if t.Ended || t.Voice == (alerts.WarningVoice{}) {
 			return nil
 		}
-		return n.cfg.Voice.SayWord(phrases.WarningNoted)
-	}}
+		return n.cfg.Recording(n.ctx, t.Voice)
+	}
+	return phrases.Warning{Terms: t.Terms, Holds: t.Holds, Order: order, Changed: t.Changed, Ended: t.Ended, ForTownship: t.ForTownship, AsksKey: asksKey(t)}
+}
+
+// warningSpeech returns what the line says of a try, and whether the desk's recording is part of it.
+func (n *Notifier) warningSpeech(t warning.Try) (s sipline.Speech, hasOrder bool) {
+	said, way := n.cfg.Voice.SayWarning(n.wordsOf(t)), api.ByCall
+	if said.OrderEnd > 0 {
+		way = warning.ByVoice
+	}
+	if !asksKey(t) { // a key pressed out of habit must not cut off what still holds
+		return sipline.Speech{Say: said.Say, Whole: len(said.Say)}, said.OrderEnd > 0
+	}
+	return sipline.Speech{Say: said.Say, Whole: said.OrderEnd, OnKey: func(here bool) []int16 {
+		if n.answerWarning(n.ctx, t, here, way) != nil {
+			return nil
+		}
+		return said.AfterKey
+	}}, said.OrderEnd > 0
 }
 
 func (n *Notifier) answerWarning(ctx context.Context, t warning.Try, here bool, way string) error {

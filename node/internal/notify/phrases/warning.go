@@ -10,10 +10,13 @@ import (
 
 // The words of warnings, besides one for each hazard and level.
 const (
-	WarningKeys   Word = "warning_keys"   // what 1 and 2 mean
-	WarningMove   Word = "warning_move"   // people must move
-	WarningSilent Word = "warning_silent" // to a township
-	WarningNoted  Word = "warning_noted"  // after a key
+	WarningKeys    Word = "warning_keys"    // what 1 and 2 mean
+	WarningMove    Word = "warning_move"    // people must move
+	WarningSilent  Word = "warning_silent"  // to a township
+	WarningNoted   Word = "warning_noted"   // after a key
+	WarningChanged Word = "warning_changed" // before words that replace others
+	WarningOver    Word = "warning_over"
+	WarningHolds   Word = "warning_holds" // before the name of another warning
 )
 
 // WarningWord returns the word for a hazard or level of alerts.WarningTerms.
@@ -33,6 +36,9 @@ var warningWords = []namedWord{
 	{"warning_blue", alerts.Text{Zh: "蓝色预警", En: "Blue warning"}},
 	{WarningMove, alerts.Text{Zh: "组织转移", En: "Move people"}},
 	{WarningSilent, alerts.Text{Zh: "有村没叫应", En: "Villages are silent"}},
+	{WarningChanged, alerts.Text{Zh: "预警有更新", En: "Warning has changed"}},
+	{WarningOver, alerts.Text{Zh: "预警已解除", En: "Warning is over"}},
+	{WarningHolds, alerts.Text{Zh: "另有预警仍然有效", En: "Another warning holds"}},
 	{WarningNoted, alerts.Text{Zh: "预警答复已记下", En: "Answer noted"}},
 	{"warning_flood", alerts.Text{Zh: "洪水", En: "Flood"}},
 	{"warning_flash_flood", alerts.Text{Zh: "山洪", En: "Flash flood"}},
@@ -44,6 +50,14 @@ var warningWords = []namedWord{
 	{"warning_cold", alerts.Text{Zh: "寒潮", En: "Cold wave"}},
 	{"warning_heat", alerts.Text{Zh: "高温", En: "Heat"}},
 	{"warning_forest_fire", alerts.Text{Zh: "森林火险", En: "Forest fire"}},
+	{"warning_sandstorm", alerts.Text{Zh: "沙尘暴", En: "Sandstorm"}},
+	{"warning_drought", alerts.Text{Zh: "干旱", En: "Drought"}},
+	{"warning_lightning", alerts.Text{Zh: "雷电", En: "Lightning"}},
+	{"warning_hail", alerts.Text{Zh: "冰雹", En: "Hail"}},
+	{"warning_frost", alerts.Text{Zh: "霜冻", En: "Frost"}},
+	{"warning_fog", alerts.Text{Zh: "大雾", En: "Fog"}},
+	{"warning_haze", alerts.Text{Zh: "霾", En: "Haze"}},
+	{"warning_road_ice", alerts.Text{Zh: "道路结冰", En: "Icy roads"}},
 	{"warning_other", alerts.Text{Zh: "灾害", En: "Other hazard"}},
 }
 
@@ -62,9 +76,9 @@ func (w Word) Name() alerts.Text {
 	return wordNames[w]
 }
 
-// onLoudspeaker reports whether loudspeakers say a word: they say only red warnings.
+// onLoudspeaker reports whether loudspeakers say a word. They need every level, for an order to move that goes before a red warning.
 func (w Word) onLoudspeaker() bool {
-	return w == WarningWord("red") || w == WarningMove || w.warningIndex() > WarningNoted.warningIndex()
+	return w.warningIndex() >= 0 && !slices.Contains([]Word{WarningKeys, WarningSilent, WarningOver, WarningHolds, WarningNoted}, w)
 }
 
 // LacksForWarning names the words that the line needs for a warning and this station lacks, or returns nil.
@@ -86,55 +100,104 @@ func (l *Library) LacksForWarning(t alerts.WarningTerms) error {
 		alerts.Text{Zh: strings.Join(zh, "、"), En: strings.Join(en, ", ")})
 }
 
-// SayWarning returns what a call says of a warning, at 8,000 samples a second; nil if a needed word is lacking.
-func (l *Library) SayWarning(t alerts.WarningTerms, toTownship bool) (out []int16) {
-	if l.LacksForWarning(t) != nil {
+// Warning is what a call or a loudspeaker tells of a warning.
+type Warning struct {
+	Terms alerts.WarningTerms
+	Holds []alerts.WarningTerms // other warnings that the hearer must not take to be off, the gravest first
+	Order func() []byte         // reads the desk's recording, a WAV file; nil if there is none here
+
+	Changed, Ended, ForTownship, AsksKey bool
+}
+
+// WarningSpeech is a Warning as a call says it, at 8,000 samples a second.
+type WarningSpeech struct {
+	Say      []int16
+	OrderEnd int     // the number of samples of Say up to the end of the desk's recording; 0: it has none
+	AfterKey []int16 // it repeats what holds, which the key may have cut off
+}
+
+// compose returns the words that go before the desk's recording, and the name of the gravest warning that holds.
+func (l *Library) compose(w Warning) (lead, holds []Word) {
+	name := func(t alerts.WarningTerms, move bool) []Word {
+		if t.Drill && l.lacks(Drill) { // it would sound real
+			return nil
+		}
+		return slices.Concat(Drill.when(t.Drill), []Word{WarningWord(t.Hazard), WarningWord(t.Level)}, WarningMove.when(move))
+	}
+	if len(w.Holds) > 0 {
+		holds = name(w.Holds[0], w.Holds[0].Move)
+	}
+	return slices.Concat(WarningChanged.when(w.Changed && !w.Ended), name(w.Terms, w.Terms.Move && !w.Ended), WarningOver.when(w.Ended)), holds
+}
+
+func (w Word) when(said bool) []Word {
+	if !said {
 		return nil
 	}
-	words := sayingsOf(t)
-	if toTownship {
-		words = append(words, WarningSilent)
+	return []Word{w}
+}
+
+// CanSayWarning reports whether a call can tell w. It reads the desk's recording only if the phrases are not enough.
+func (l *Library) CanSayWarning(w Warning) bool {
+	if w.Ended {
+		return !slices.ContainsFunc(append(Drill.when(w.Terms.Drill), WarningWord(w.Terms.Level), WarningOver, WarningHolds), l.lacks)
 	}
-	for _, w := range append(words, WarningKeys) {
-		if sound := l.SayWord(w); sound != nil {
-			out = slices.Concat(out, sound, make([]int16, callPause))
+	return l.LacksForWarning(w.Terms) == nil || forTelephone(withinTimeout(w.Order)) != nil
+}
+
+// SayWarning returns what a call says; nothing unless CanSayWarning. Words that are not here are left out.
+func (l *Library) SayWarning(w Warning) (s WarningSpeech) {
+	order := forTelephone(withinTimeout(w.Order))
+	if order == nil && !l.CanSayWarning(w) {
+		return s
+	}
+	say := func(words ...Word) (out []int16) {
+		for _, word := range slices.DeleteFunc(words, l.lacks) {
+			out = slices.Concat(out, l.SayWord(word), make([]int16, callPause))
 		}
+		return out
 	}
-	return out
+	lead, name := l.compose(w)
+	var holds []int16
+	if len(w.Holds) > 0 && !l.lacks(WarningHolds) { // else two names would run together
+		holds = say(append([]Word{WarningHolds}, name...)...)
+	}
+	s.Say = say(lead...)
+	if order != nil {
+		s.Say, s.OrderEnd = slices.Concat(s.Say, order, make([]int16, callPause)), len(s.Say)+len(order)
+	}
+	s.Say = slices.Concat(s.Say, holds, say(WarningSilent.when(w.ForTownship && !w.Ended)...), say(WarningKeys.when(w.AsksKey)...))
+	s.AfterKey = slices.Concat(say(WarningNoted), holds)
+	return s
 }
 
-func sayingsOf(t alerts.WarningTerms) (words []Word) {
-	if t.Drill {
-		words = append(words, Drill)
-	}
-	words = append(words, WarningWord(t.Hazard), WarningWord(t.Level))
-	if t.Move {
-		words = append(words, WarningMove)
-	}
-	return words
-}
-
-// ForWarning is For, of a warning. Without the level's recording it returns nil.
-func (l *Library) ForWarning(t alerts.WarningTerms) [][]byte {
-	return withinTimeout(func() (out [][]byte) {
-		for _, w := range sayingsOf(t) {
+// ForWarning is For, of a warning; what holds comes first. It returns nil if it has neither the level's phrase nor the order.
+func (l *Library) ForWarning(w Warning) [][]byte {
+	order := withinTimeout(w.Order)
+	out := withinTimeout(func() (out [][]byte) {
+		lead, holds := l.compose(w)
+		for _, word := range slices.Concat(holds, lead) {
 			var wav []byte
-			if r, recorded := w.phrase().recording(l.cfg.Peer.Directory()); recorded {
+			if r, recorded := word.phrase().recording(l.cfg.Peer.Directory()); recorded {
 				wav, _ = l.read(r)
 			}
 			if wav != nil {
 				out = append(out, wav)
-			} else if w == WarningWord(t.Level) {
+			} else if word == WarningWord(w.Terms.Level) && order == nil {
 				return nil
 			}
 		}
 		return out
 	})
+	if order != nil {
+		out = append(out, order)
+	}
+	return out
 }
 
 // withinTimeout returns what read does, or nil if the disk hangs.
-func withinTimeout(read func() [][]byte) [][]byte {
-	done := make(chan [][]byte, 1)
+func withinTimeout[T any](read func() []T) []T {
+	done := make(chan []T, 1)
 	go func() { done <- read() }() // ends when the disk answers
 	select {
 	case phrases := <-done:

@@ -20,7 +20,7 @@ const (
 	Busy
 	NoAnswer
 	WrongNumber
-	PickedUp // as a result: the call ended before Say was through once
+	PickedUp // as a result: the call ended before Say, or its Whole, was through once
 	HeardOut
 	KeyPressed
 )

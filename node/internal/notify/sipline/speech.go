@@ -1,6 +1,7 @@
 package sipline
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -12,6 +13,9 @@ import (
 type Speech struct {
 	// Say is said up to three times, with a pause for a key after each.
 	Say []int16
+	// Whole is how many samples at the start of Say must be heard. A key does not stop them, and counts only once they have been
+	// played. If they last longer than longWhole, only the rest of Say is repeated.
+	Whole int
 	// OnKey is told of the first key 1 (going) or 2. last is said before hanging up.
 	OnKey func(going bool) (last []int16)
 	// OnState is told of Ringing and PickedUp as they happen.
@@ -22,6 +26,8 @@ type Speech struct {
 
 const (
 	sayings = 3
+	// longWhole is 15 seconds, in samples. Saying more than that again would keep the line from the next person.
+	longWhole = int(15*time.Second/frameTime) * frameSamples
 	// margin is the silence that keeps the first and last word from being cut off.
 	margin = 200 * time.Millisecond
 )
@@ -38,21 +44,29 @@ func (c *call) talk(ctx context.Context, s Speech) State {
 	defer cancel()
 	state := PickedUp
 	s.report(state)
-	interrupted := func() bool { return c.key.Load() != 0 || ctx.Err() != nil }
+	keyCounts := func() bool { return c.key.Load() != 0 && (s.Whole == 0 || state == HeardOut) }
+	interrupted := func() bool { return keyCounts() || ctx.Err() != nil }
 	c.play(talking, silence(margin), interrupted)
+	whole, rest := s.Say[:cmp.Or(s.Whole, len(s.Say))], s.Say[cmp.Or(s.Whole, len(s.Say)):]
 	for range sayings {
-		if !c.play(talking, s.Say, interrupted) {
+		if !c.play(talking, whole, interrupted) {
 			break
 		}
 		state = HeardOut
-		c.play(talking, silence(c.line.wait.pause), interrupted)
+		c.play(talking, slices.Concat(rest, silence(c.line.wait.pause)), interrupted)
+		if s.Whole > longWhole {
+			whole = nil
+		}
+		if whole == nil && s.OnKey == nil {
+			break
+		}
 	}
 	var last []int16
-	switch key := c.key.Load(); {
-	case key != 0:
+	switch {
+	case keyCounts():
 		state = KeyPressed
 		if s.OnKey != nil {
-			last = s.OnKey(key == 1)
+			last = s.OnKey(c.key.Load() == 1)
 		}
 	case ctx.Err() != nil && !c.hungUp() && s.OnStop != nil:
 		last = s.OnStop()

@@ -7164,6 +7164,9 @@ export interface PhraseView {
     | 'warning_keys'
     | 'warning_move'
     | 'warning_silent'
+    | 'warning_changed'
+    | 'warning_over'
+    | 'warning_holds'
     | 'warning_noted'
     | 'warning_red'
     | 'warning_orange'
@@ -7179,6 +7182,14 @@ export interface PhraseView {
     | 'warning_cold'
     | 'warning_heat'
     | 'warning_forest_fire'
+    | 'warning_sandstorm'
+    | 'warning_drought'
+    | 'warning_lightning'
+    | 'warning_hail'
+    | 'warning_frost'
+    | 'warning_fog'
+    | 'warning_haze'
+    | 'warning_road_ice'
     | 'warning_other';
 }
 export interface PlaceStationRequest {
