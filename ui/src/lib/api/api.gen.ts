@@ -7164,6 +7164,9 @@ export interface PhraseView {
     | 'warning_keys'
     | 'warning_move'
     | 'warning_silent'
+    | 'warning_changed'
+    | 'warning_over'
+    | 'warning_holds'
     | 'warning_noted'
     | 'warning_red'
     | 'warning_orange'
@@ -7179,6 +7182,14 @@ export interface PhraseView {
     | 'warning_cold'
     | 'warning_heat'
     | 'warning_forest_fire'
+    | 'warning_sandstorm'
+    | 'warning_drought'
+    | 'warning_lightning'
+    | 'warning_hail'
+    | 'warning_frost'
+    | 'warning_fog'
+    | 'warning_haze'
+    | 'warning_road_ice'
     | 'warning_other';
 }
 export interface PlaceStationRequest {
@@ -8661,7 +8672,15 @@ export interface WarningTerms {
     | 'cold'
     | 'heat'
     | 'forest_fire'
-    | 'other';
+    | 'other'
+    | 'sandstorm'
+    | 'drought'
+    | 'lightning'
+    | 'hail'
+    | 'frost'
+    | 'fog'
+    | 'haze'
+    | 'road_ice';
   /**
    * Unix time in seconds at which the authority issued it; absent: when it was passed on
    */
@@ -8775,6 +8794,10 @@ export interface WarningForecast {
   asks_again?: boolean;
   lacks?: Text;
   /**
+   * of a new warning: open ones that it may double. A drill is never like a real one
+   */
+  like?: WarningLike[];
+  /**
    * SIP lines that work now
    */
   lines: number;
@@ -8806,6 +8829,13 @@ export interface WarningForecast {
    * the strongest way: page is page and push, sms adds a text, call adds both
    */
   way: 'page' | 'sms' | 'call';
+}
+export interface WarningLike {
+  id: string;
+  /**
+   * all of its villages in the desk's area
+   */
+  villages: string[];
 }
 export interface WarningVillage {
   id: string;
