@@ -79,7 +79,7 @@ func TestAVillagesWordsStandUnreadOnItsRowAndLieAtPostsOnly(t *testing.T) {
 		for time.Sleep(time.Second); keeps(post, api.ByCall, "") && rang < 100; rang++ {
 			time.Sleep(time.Second)
 		}
-		must(m.nodes[post].warnings.Step(ctx, desk, id, api.WarningStep{Version: 2, Step: "end"}))
+		must(m.nodes[post].warnings.Step(ctx, desk, id, api.WarningStep{Version: 1, Step: "end"}))
 		_, got = m.replies(post, "disp-li", id)
 		if rang != 20 || len(got) != 2 || !take(200, li, got[1].ID, "read").Read {
 			t.Errorf("%d calls are kept, as %+v", rang, got)

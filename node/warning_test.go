@@ -275,7 +275,7 @@ func TestOfTwoChangesOfAWarningAcrossACutOneStandsAndDesksAreTold(t *testing.T) 
 		var page *screen
 		v := apart(func() {
 			must(west.Change(ctx, atWest, id, to(1, "yellow", "看好河堤", villages...)))
-			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 2, Step: "call_again"}))
+			must(west.Change(ctx, atWest, id, to(2, "yellow", "看好河堤")))
 			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 3, Answer: "reached", Village: villages[0]}, ""))
 			must(centre.Change(ctx, atCentre, id, to(1, "red", "马上转移")))
 			time.Sleep(5 * time.Second)
@@ -294,7 +294,7 @@ func TestOfTwoChangesOfAWarningAcrossACutOneStandsAndDesksAreTold(t *testing.T) 
 
 		v = apart(func() {
 			must(west.Step(ctx, atWest, id, api.WarningStep{Version: 2, Step: "call_again"}))
-			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 3, Answer: "reached", Village: villages[0]}, ""))
+			must(west.Answer(ctx, atWest, id, api.WarningAnswerRequest{Version: 2, Answer: "reached", Village: villages[0]}, ""))
 			must(centre.Change(ctx, atCentre, id, to(2, "red", "马上转移到中学")))
 		})
 		if v.Tally.Answered != 1 || v.Conflict != nil {

@@ -135,9 +135,16 @@ func (*gateway) LacksForCalls() error                      { return nil }
 func (*gateway) SayWord(w phrases.Word) []int16            { return sound(spelled[w]) }
 func (*gateway) LacksForWarning(alerts.WarningTerms) error { return nil }
 func (*gateway) ForWarning(phrases.Warning) [][]byte       { return nil }
-func (*gateway) CanSayWarning(w phrases.Warning) bool      { return !w.Ended }
+func (g *gateway) CanSayWarning(w phrases.Warning) bool {
+	return !w.Ended || g.CanSay(phrases.Call{Then: phrases.WarningOver})
+}
 func (*gateway) SayWarning(w phrases.Warning) phrases.WarningSpeech {
-	if w.ForTownship {
+	switch {
+	case w.Ended && len(w.Holds) > 0:
+		return phrases.WarningSpeech{Say: sound("over, " + w.Holds[0].Hazard + " holds")}
+	case w.Ended:
+		return phrases.WarningSpeech{Say: sound("over")}
+	case w.ForTownship:
 		return phrases.WarningSpeech{Say: sound("silent")}
 	}
 	return phrases.WarningSpeech{Say: sound(w.Terms.Hazard), AfterKey: sound("")}
