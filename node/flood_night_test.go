@@ -261,6 +261,7 @@ func (f *floodNight) desksAgree(id string) {
 			want.Silent++
 		}
 	}
+	want.LacksWords = want.Answered - floodBoxes // only the boxes can text
 	first := must(f.nodes[post].warnings.Roll(f.subject(post, "centre"), id))
 	if diff := cmp.Diff(want, *first.Warning.Tally); diff != "" || len(first.Rows) != floodVillages {
 		f.t.Errorf("%d rows; the tally (-want +got): %s", len(first.Rows), diff)
