@@ -22,6 +22,7 @@ type gateway struct {
 	down    bool
 	refuses bool
 	lacks   []phrases.Word
+	order   string // the recording of every warning that has one; empty: it is not here
 	calls   []*lineCall
 }
 
@@ -134,13 +135,24 @@ func (g *gateway) CanSay(c phrases.Call) (can bool) {
 func (*gateway) LacksForCalls() error                      { return nil }
 func (*gateway) SayWord(w phrases.Word) []int16            { return sound(spelled[w]) }
 func (*gateway) LacksForWarning(alerts.WarningTerms) error { return nil }
+func (g *gateway) recording(context.Context, alerts.WarningVoice) (wav []byte) {
+	g.locked(func() { wav = append(wav, g.order...) })
+	return wav
+}
 func (*gateway) ForWarning(phrases.Warning) [][]byte       { return nil }
-func (*gateway) CanSayWarning(w phrases.Warning) bool      { return !w.Ended }
-func (*gateway) SayWarning(w phrases.Warning) phrases.WarningSpeech {
+func (g *gateway) CanSayWarning(w phrases.Warning) (can bool) {
+	hasOrder := w.Order() != nil
+	g.locked(func() { can = hasOrder || !w.Ended && !slices.Contains(g.lacks, phrases.WarningKeys) })
+	return can
+}
+func (*gateway) SayWarning(w phrases.Warning) (say []int16, orderEnd int, afterKey []int16) {
 	if w.ForTownship {
-		return phrases.WarningSpeech{Say: sound("silent")}
+		return sound("silent"), 0, sound("")
 	}
-	return phrases.WarningSpeech{Say: sound(w.Terms.Hazard), AfterKey: sound("")}
+	if order := w.Order(); order != nil {
+		return sound(w.Terms.Hazard + " " + string(order)), len(order), sound("")
+	}
+	return sound(w.Terms.Hazard), 0, sound("")
 }
 func (*gateway) Say(c phrases.Call) []int16 {
 	text := c.Category + "@" + c.Place.Grid + " " + spelled[c.Then]

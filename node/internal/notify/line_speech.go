@@ -18,7 +18,7 @@ type Voice interface {
 	SayWord(phrases.Word) []int16
 	LacksForCalls() error
 	CanSayWarning(phrases.Warning) bool
-	SayWarning(phrases.Warning) phrases.WarningSpeech
+	SayWarning(phrases.Warning) (sound []int16, orderEnd int, afterKey []int16)
 	ForWarning(phrases.Warning) [][]byte
 }
 

@@ -83,7 +83,7 @@ func (p *post) start() error {
 	p.notifier = New(Config{
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
-		OpenLine:  p.gateway.open, Voice: p.gateway, Warnings: p.warnings,
+		OpenLine:  p.gateway.open, Voice: p.gateway, Warnings: p.warnings, Recording: p.gateway.recording,
 		PassOn: func(_ context.Context, m lifeline.Message) (string, error) {
 			if m.Way == api.ByCall {
 				p.rings <- m.Number

@@ -98,8 +98,7 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 	}
 	awaited := s.awaited && speech.OnKey != nil
 	if len(s.warned) > 0 && !awaited && (speech.OnKey == nil || s.warned[0].Awaited) {
-		speech, _ = n.warningSpeech(s.warned[0].Try)
-		awaited = s.warned[0].Awaited
+		speech, awaited = n.warningSpeech(s.warned[0].Try), s.warned[0].Awaited
 	}
 	switch {
 	case n.lineTester.JustCalled(from) && !slices.ContainsFunc(s.people, isLifeline):
@@ -125,10 +124,7 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 		})
 	case n.passOnRing(ctx, s) != "":
 		heard := n.cfg.Voice.SayWord(phrases.HelpHeard)
-		speech.Say = slices.Concat(heard, speech.Say)
-		if speech.Whole > 0 {
-			speech.Whole += len(heard)
-		}
+		speech.Say, speech.Whole = slices.Concat(heard, speech.Say), len(heard)+speech.Whole
 	}
 	return speech
 }

@@ -8,7 +8,6 @@ import (
 
 	"go.uber.org/zap"
 
-	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/incident/presence"
@@ -118,12 +117,12 @@ func (n *Notifier) tryBy(w *way, t warning.Try) *owed {
 		To: n.addressOf(t.Person, w), Person: string(t.Person), Text: tryText(w.name, t), Ended: t.Ended,
 		Key: fmt.Sprint("warning/", t.Warning, "/", t.Version, "/", t.Number),
 	}
-	hasOrder := false
-	o.speech = func(context.Context) (s sipline.Speech) {
-		s, hasOrder = n.warningSpeech(t)
-		return s
+	var said sipline.Speech
+	o.speech = func(context.Context) sipline.Speech {
+		said = n.warningSpeech(t)
+		return said
 	}
-	if asksKey(t) {
+	if !t.Ended {
 		o.onKey = func(here bool) { _ = n.answerWarning(n.ctx, t, here, api.ByCall) } // it is logged, and he is called again
 	}
 	o.sounds = func() [][]byte { return n.cfg.Voice.ForWarning(n.wordsOf(t)) }
@@ -134,16 +133,14 @@ func (n *Notifier) tryBy(w *way, t warning.Try) *owed {
 		}
 		return nil
 	}
-	o.done = func(out outcome) { room.Done(t, n.resultOf(w, out, t, hasOrder)) }
+	o.done = func(out outcome) { room.Done(t, n.resultOf(w, out, t.Ended, said.Whole > 0)) }
 	return o
 }
-
-func asksKey(t warning.Try) bool { return !t.Ended && !t.Answered }
 
 // tryText adds how to answer.
 func tryText(way string, t warning.Try) string {
 	switch {
-	case way == api.ByCall && !asksKey(t):
+	case way == api.ByCall && (t.Ended || t.Answered):
 		return spoken.Replace(t.Text)
 	case t.Ended:
 		return t.Text
@@ -169,12 +166,12 @@ var callResults = map[sipline.State]warning.Result{
 }
 
 // resultOf does not hold it against a person that the line has gone down during his call.
-func (n *Notifier) resultOf(w *way, out outcome, t warning.Try, hasOrder bool) warning.Result {
+func (n *Notifier) resultOf(w *way, out outcome, ended, hasOrder bool) warning.Result {
 	switch heard := out.state == sipline.HeardOut || out.state == sipline.KeyPressed; {
+	case heard && ended:
+		return warning.Sent
 	case heard && hasOrder:
 		return warning.Heard
-	case heard && t.Ended:
-		return warning.Sent
 	case out.stopped != nil, out.failed != nil && !n.usable(w):
 		return warning.PutOff
 	case out.failed != nil:
@@ -187,29 +184,29 @@ func (n *Notifier) resultOf(w *way, out outcome, t warning.Try, hasOrder bool) w
 
 func (n *Notifier) wordsOf(t warning.Try) phrases.Warning {
 	order := func() []byte {
-		if t.Ended || t.Voice == (alerts.WarningVoice{}) {
+		if t.Ended || t.Voice.SHA256.IsZero() {
 			return nil
 		}
 		return n.cfg.Recording(n.ctx, t.Voice)
 	}
-	return phrases.Warning{Terms: t.Terms, Holds: t.Holds, Order: order, Changed: t.Changed, Ended: t.Ended, ForTownship: t.ForTownship, AsksKey: asksKey(t)}
+	return phrases.Warning{Terms: t.Terms, Holds: t.Holds, Order: order, Changed: t.Changed, Ended: t.Ended, ForTownship: t.ForTownship, Answered: t.Answered}
 }
 
-// warningSpeech returns what the line says of a try, and whether the desk's recording is part of it.
-func (n *Notifier) warningSpeech(t warning.Try) (s sipline.Speech, hasOrder bool) {
-	said, way := n.cfg.Voice.SayWarning(n.wordsOf(t)), api.ByCall
-	if said.OrderEnd > 0 {
+func (n *Notifier) warningSpeech(t warning.Try) sipline.Speech {
+	sound, orderEnd, afterKey := n.cfg.Voice.SayWarning(n.wordsOf(t))
+	if t.Ended { // a key pressed out of habit must not cut off what still holds
+		return sipline.Speech{Say: sound, Whole: len(sound)}
+	}
+	way := api.ByCall
+	if orderEnd > 0 {
 		way = warning.ByVoice
 	}
-	if !asksKey(t) { // a key pressed out of habit must not cut off what still holds
-		return sipline.Speech{Say: said.Say, Whole: len(said.Say)}, said.OrderEnd > 0
-	}
-	return sipline.Speech{Say: said.Say, Whole: said.OrderEnd, OnKey: func(here bool) []int16 {
+	return sipline.Speech{Say: sound, Whole: orderEnd, OnKey: func(here bool) []int16 {
 		if n.answerWarning(n.ctx, t, here, way) != nil {
 			return nil
 		}
-		return said.AfterKey
-	}}, said.OrderEnd > 0
+		return afterKey
+	}}
 }
 
 func (n *Notifier) answerWarning(ctx context.Context, t warning.Try, here bool, way string) error {

@@ -20,6 +20,8 @@ import (
 // notes has the pitch at which each phrase is hummed, in hertz.
 var notes = map[string]float64{
 	"police": 200, "keys": 250, "end": 300, "drill": 350, "support": 400, "said_fine": 450, "fire": 500, "village": 550, "closing": 600,
+	"warning_keys": 650, "warning_red": 700, "warning_blue": 750, "warning_flood": 800, "warning_hail": 850, "warning_move": 900,
+	"warning_silent": 950, "warning_noted": 1050, "warning_changed": 1100, "warning_over": 1150, "warning_holds": 1200, "order": 1250,
 }
 
 var (
@@ -45,8 +47,15 @@ func (s *station) recordFire() {
 // calls listens to a call, and tells its phrases by their pitch.
 func (s *station) calls(c Call, want string) {
 	s.t.Helper()
+	if got := s.hear(s.Say(c)); got != want || s.CanSay(c) != (want != "") {
+		s.t.Errorf("%+v says %q (can: %v), want %q", c, got, s.CanSay(c), want)
+	}
+}
+
+func (s *station) hear(call []int16) string {
+	s.t.Helper()
 	var heard []string
-	for sound := range slices.Chunk(s.Say(c), speech.Rate+callPause) {
+	for sound := range slices.Chunk(call, speech.Rate+callPause) {
 		waves := 0.0
 		for k := 1; k < len(sound); k++ {
 			if sound[k-1] < 0 && sound[k] >= 0 {
@@ -62,9 +71,7 @@ func (s *station) calls(c Call, want string) {
 			s.t.Errorf("a hum peaks at %d, which is not -20 dB", peak)
 		}
 	}
-	if got := strings.Join(heard, " "); got != want || s.CanSay(c) != (want != "") {
-		s.t.Errorf("%+v says %q (can: %v), want %q", c, got, s.CanSay(c), want)
-	}
+	return strings.Join(heard, " ")
 }
 
 func TestWhatACallSays(t *testing.T) {

@@ -102,15 +102,11 @@ func (l *Library) For(category string, place alerts.Place) [][]byte {
 
 func (l *Library) choose(category string, place alerts.Place) (out [][]byte) {
 	say := func(p phrase) bool {
-		r, ok := p.recording(l.cfg.Peer.Directory())
-		if !ok {
-			return false
-		}
-		wav, ok := l.read(r)
-		if ok {
+		wav := l.file(p)
+		if wav != nil {
 			out = append(out, wav)
 		}
-		return ok
+		return wav != nil
 	}
 	if c := l.cfg.County.Rules().Categories[category]; !announced(c) || !say(categoryPhrase(category, c)) {
 		return nil
@@ -128,6 +124,14 @@ func (l *Library) sayPlace(place alerts.Place, say func(phrase) bool) {
 			return
 		}
 	}
+}
+
+// file returns a phrase's WAV file, or nil.
+func (l *Library) file(p phrase) (wav []byte) {
+	if r, recorded := p.recording(l.cfg.Peer.Directory()); recorded {
+		wav, _ = l.read(r)
+	}
+	return wav
 }
 
 // read returns the file of a recording, or false if it is not on this station's disk.

@@ -106,14 +106,7 @@ type Warning struct {
 	Holds []alerts.WarningTerms // other warnings that the hearer must not take to be off, the gravest first
 	Order func() []byte         // reads the desk's recording, a WAV file; nil if there is none here
 
-	Changed, Ended, ForTownship, AsksKey bool
-}
-
-// WarningSpeech is a Warning as a call says it, at 8,000 samples a second.
-type WarningSpeech struct {
-	Say      []int16
-	OrderEnd int     // the number of samples of Say up to the end of the desk's recording; 0: it has none
-	AfterKey []int16 // it repeats what holds, which the key may have cut off
+	Changed, Ended, ForTownship, Answered bool
 }
 
 // compose returns the words that go before the desk's recording, and the name of the gravest warning that holds.
@@ -145,54 +138,47 @@ func (l *Library) CanSayWarning(w Warning) bool {
 	return l.LacksForWarning(w.Terms) == nil || forTelephone(withinTimeout(w.Order)) != nil
 }
 
-// SayWarning returns what a call says; nothing unless CanSayWarning. Words that are not here are left out.
-func (l *Library) SayWarning(w Warning) (s WarningSpeech) {
+// SayWarning returns what a call says, at 8,000 samples a second; nothing unless CanSayWarning. A word that is not here is left
+// out. The desk's recording ends at sample orderEnd, which is 0 without one. afterKey repeats what holds: the key may have cut it off.
+func (l *Library) SayWarning(w Warning) (sound []int16, orderEnd int, afterKey []int16) {
 	order := forTelephone(withinTimeout(w.Order))
 	if order == nil && !l.CanSayWarning(w) {
-		return s
+		return nil, 0, nil
 	}
-	say := func(words ...Word) (out []int16) {
-		for _, word := range slices.DeleteFunc(words, l.lacks) {
+	say := func(words ...[]Word) (out []int16) {
+		for _, word := range slices.DeleteFunc(slices.Concat(words...), l.lacks) {
 			out = slices.Concat(out, l.SayWord(word), make([]int16, callPause))
 		}
 		return out
 	}
 	lead, name := l.compose(w)
-	var holds []int16
+	var holds []Word
 	if len(w.Holds) > 0 && !l.lacks(WarningHolds) { // else two names would run together
-		holds = say(append([]Word{WarningHolds}, name...)...)
+		holds = append([]Word{WarningHolds}, name...)
 	}
-	s.Say = say(lead...)
+	sound = say(lead)
 	if order != nil {
-		s.Say, s.OrderEnd = slices.Concat(s.Say, order, make([]int16, callPause)), len(s.Say)+len(order)
+		sound, orderEnd = slices.Concat(sound, order, make([]int16, callPause)), len(sound)+len(order)
 	}
-	s.Say = slices.Concat(s.Say, holds, say(WarningSilent.when(w.ForTownship && !w.Ended)...), say(WarningKeys.when(w.AsksKey)...))
-	s.AfterKey = slices.Concat(say(WarningNoted), holds)
-	return s
+	rest := say(holds, WarningSilent.when(w.ForTownship && !w.Ended), WarningKeys.when(!w.Ended && !w.Answered))
+	return append(sound, rest...), orderEnd, say([]Word{WarningNoted}, holds)
 }
 
 // ForWarning is For, of a warning; what holds comes first. It returns nil if it has neither the level's phrase nor the order.
 func (l *Library) ForWarning(w Warning) [][]byte {
 	order := withinTimeout(w.Order)
-	out := withinTimeout(func() (out [][]byte) {
-		lead, holds := l.compose(w)
+	lead, holds := l.compose(w)
+	said := withinTimeout(func() (out [][]byte) {
 		for _, word := range slices.Concat(holds, lead) {
-			var wav []byte
-			if r, recorded := word.phrase().recording(l.cfg.Peer.Directory()); recorded {
-				wav, _ = l.read(r)
-			}
-			if wav != nil {
-				out = append(out, wav)
-			} else if word == WarningWord(w.Terms.Level) && order == nil {
+			wav := l.file(word.phrase())
+			if wav == nil && order == nil && word == WarningWord(w.Terms.Level) {
 				return nil
 			}
+			out = append(out, wav)
 		}
 		return out
 	})
-	if order != nil {
-		out = append(out, order)
-	}
-	return out
+	return slices.DeleteFunc(append(said, order), func(wav []byte) bool { return wav == nil })
 }
 
 // withinTimeout returns what read does, or nil if the disk hangs.

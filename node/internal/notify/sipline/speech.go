@@ -57,9 +57,6 @@ func (c *call) talk(ctx context.Context, s Speech) State {
 		if s.Whole > longWhole {
 			whole = nil
 		}
-		if whole == nil && s.OnKey == nil {
-			break
-		}
 	}
 	var last []int16
 	switch {
