@@ -17,13 +17,14 @@ import (
 // gateway stands for the line and its recordings in virtual time; package sipline is tested against real peers. A sample of its
 // sound is a letter.
 type gateway struct {
-	mu      sync.Mutex
-	cfg     sipline.Config
-	down    bool
-	refuses bool
-	lacks   []phrases.Word
-	order   string // the recording of every warning that has one; empty: it is not here
-	calls   []*lineCall
+	mu       sync.Mutex
+	cfg      sipline.Config
+	down     bool
+	refuses  bool
+	saysEnds bool // it has the phrases for a warning's end
+	lacks    []phrases.Word
+	order    string // the recording of every warning that has one; empty: it is not here
+	calls    []*lineCall
 }
 
 // lineCall rings for 35 seconds, unless it is picked up.
@@ -94,7 +95,9 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 			case 'p':
 				state = sipline.HeardOut
 			default:
-				last = s.OnKey(act == '1')
+				if s.OnKey != nil {
+					last = s.OnKey(act == '1')
+				}
 				return sipline.KeyPressed, nil
 			}
 			report(sipline.PickedUp)
@@ -139,13 +142,16 @@ func (g *gateway) recording(context.Context, alerts.WarningVoice) (wav []byte) {
 	g.locked(func() { wav = append(wav, g.order...) })
 	return wav
 }
-func (*gateway) ForWarning(phrases.Warning) [][]byte       { return nil }
+func (*gateway) ForWarning(phrases.Warning) [][]byte { return nil }
 func (g *gateway) CanSayWarning(w phrases.Warning) (can bool) {
 	hasOrder := w.Order() != nil
-	g.locked(func() { can = hasOrder || !w.Ended && !slices.Contains(g.lacks, phrases.WarningKeys) })
+	g.locked(func() { can = hasOrder || (g.saysEnds || !w.Ended) && !slices.Contains(g.lacks, phrases.WarningKeys) })
 	return can
 }
 func (*gateway) SayWarning(w phrases.Warning) (say []int16, orderEnd int, afterKey []int16) {
+	if w.Ended {
+		return sound("over"), 0, nil
+	}
 	if w.ForTownship {
 		return sound("silent"), 0, sound("")
 	}

@@ -95,6 +95,29 @@ func TestAKeyIsByVoiceOnlyWhereTheRecordingIs(t *testing.T) {
 	}
 }
 
+func TestTheLineTellsOfTheEndUntilItIsHeardOut(t *testing.T) {
+	withALine(t, 30, "", func(p *post, g *gateway) {
+		g.locked(func() { g.order = "to the school" })
+		n := p.beforeWarning("red")
+		p.change(api.PersonChange{ID: leader, Remove: true})
+		n.sendSpoken().called(5*time.Second, "1")
+		p.acts(cadre, '1')
+		p.wait(3 * time.Second)
+		n.step("end")
+		n.called(10*time.Second, "1") // the order's recording cannot say it
+		g.locked(func() { g.saysEnds = true })
+		n.called(3*time.Second, "11")
+		p.acts(cadre, 'l')
+		for len(p.callsTo(cadre)) < 3 && time.Until(time.Unix(n.draft.Terms.Until, 0)) > 23*time.Hour {
+			p.wait(time.Second)
+		}
+		p.acts(cadre, 'p')
+		n.called(10*time.Minute, "111")
+		p.wasSaid(cadre, "flood to the school..", "over.", "over.")
+		n.results(warning.Heard, warning.NoKey, warning.Sent)
+	})
+}
+
 func TestNobodyIsAskedWhoOwesNoAnswer(t *testing.T) {
 	for _, try := range []warning.Try{{Ended: true}, {Answered: true}, {Answered: true, ForTownship: true}} {
 		try.Text = "【演练】洪水红色预警。"
@@ -110,7 +133,6 @@ func TestNobodyIsAskedWhoOwesNoAnswer(t *testing.T) {
 func TestAnAlarmAndNewWordsInterruptAWarningOnTheLoudspeaker(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPost(t, roomtest.Box)
-		p.settings.SMS = ""
 		p.restart()
 		var played []string
 		p.notifier.addWay(&way{name: byLoudspeaker, send: func(ctx context.Context, s *sending) (sipline.State, error) {
