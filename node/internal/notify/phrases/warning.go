@@ -57,7 +57,7 @@ var warningWords = []namedWord{
 	{"warning_frost", alerts.Text{Zh: "霜冻", En: "Frost"}},
 	{"warning_fog", alerts.Text{Zh: "大雾", En: "Fog"}},
 	{"warning_haze", alerts.Text{Zh: "霾", En: "Haze"}},
-	{"warning_road_ice", alerts.Text{Zh: "道路结冰", En: "Icy roads"}},
+	{"warning_road_ice", alerts.Text{Zh: "道路结冰", En: "Road ice"}},
 	{"warning_other", alerts.Text{Zh: "灾害", En: "Other hazard"}},
 }
 
