@@ -10,7 +10,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/harness/roomtest"
-	"hivemesh/node/internal/notify/phrases"
 )
 
 // shows checks the colour of 辛屯村: green, amber, or its state.
@@ -154,7 +153,8 @@ func TestTheEndOfOneWarningSaysFirstWhatStillHolds(t *testing.T) {
 }
 
 func TestWhoHasAnsweredWithoutATextIsCalledWithTheEnd(t *testing.T) {
-	withALine(t, 30, "", func(p *post, _ *gateway) {
+	withALine(t, 30, "", func(p *post, g *gateway) {
+		g.locked(func() { g.saysEnds = true })
 		n := p.beforeWarning("red").send()
 		n.another("gale", "yellow").send().called(5*time.Second, "1")
 		p.acts(cadre, '1')
@@ -169,8 +169,7 @@ func TestWhoHasAnsweredWithoutATextIsCalledWithTheEnd(t *testing.T) {
 			t.Errorf("who has not answered gets %v", calls)
 		}
 	})
-	withALine(t, 30, "modem", func(p *post, g *gateway) {
-		g.locked(func() { g.lacks = []phrases.Word{phrases.WarningOver} })
+	withALine(t, 30, "modem", func(p *post, _ *gateway) {
 		p.settings.CallsPerDay = new(0)
 		n := p.alone("red")
 		p.restart()

@@ -21,7 +21,7 @@ const eventEvery = 2 * time.Second
 
 // Ways are a station's lines, modem, text platform and loudspeaker.
 type Ways interface {
-	// RoomFor returns how many more tries its way takes now that are like this one in Terms, Voice, Ended and First.
+	// RoomFor returns how many more tries its way takes now that are like this one in Terms, Voice, First, Ended and Answered.
 	RoomFor(like Try) int
 	// Warn makes tries, and calls Done for each.
 	Warn([]Try)

@@ -1,7 +1,6 @@
 package warning
 
 import (
-	"maps"
 	"slices"
 	"time"
 
@@ -22,7 +21,9 @@ type turn struct {
 	*caller
 	roll    roll
 	senders senders
-	room    map[slot]int
+	ways    Ways
+	room    map[slot]int                      // before this turn
+	taken   map[string]int                    // by way
 	load    load                              // of the texts that are due
 	textIn  map[alerts.PersonID]time.Duration // how long each of them waits for those before it
 	quiet   map[sender]time.Duration
@@ -33,17 +34,33 @@ type turn struct {
 	clerkAfter time.Duration
 }
 
-// slot is a way's room for first tries, for ends, or for the others.
+// slot is what the room of a way depends on.
 type slot struct {
-	way   string
-	first bool
-	ended bool
+	way                    string
+	first, ended, answered bool
+}
+
+// hasRoom reports whether a way of this station takes one more try. Ends go beyond the budget.
+func (t *turn) hasRoom(way string, d due) bool {
+	s, own, r := slot{way, d.first(), d.end > 0, d.answered}, sender{t.bell.Self.Station, way}, t.roll
+	if _, asked := t.room[s]; !asked {
+		left := t.senders.budget(own)
+		if way == ByLoudspeaker {
+			left = 1
+		} else if !s.ended {
+			left -= r.spent[own]
+		}
+		t.room[s] = min(left, t.ways.RoomFor(Try{Way: way, Terms: r.Terms, Voice: r.Voice, First: s.first, Ended: s.ended, Answered: s.answered}))
+	}
+	return t.room[s] > t.taken[way]
 }
 
 // choose returns the tries that this station makes now, and what it records.
 func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningTry) {
 	t := c.newTurn(r, ways)
-	hasWay := len(c.underWay) > 0 || slices.Max(slices.Collect(maps.Values(t.room))) > 0
+	hasWay := len(c.underWay) > 0 || slices.ContainsFunc([]string{ByLine, api.ByCall, api.BySMS, ByLoudspeaker}, func(way string) bool {
+		return t.hasRoom(way, due{}) || t.hasRoom(way, due{end: theEnd})
+	})
 	if !hasWay && !c.bell.Self.Kind.Trusted() {
 		return nil, nil
 	}
@@ -54,11 +71,7 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 			continue
 		}
 		if way := t.ownWay(d, waited-d.after); way != "" {
-			for s := range t.room {
-				if s.way == way {
-					t.room[s]--
-				}
-			}
+			t.taken[way]++
 			try := t.newTry(d, way)
 			tries, notes = append(tries, try), append(notes, try.note(begun))
 		} else if result, is := t.clerksNote(d, waited); is {
@@ -72,20 +85,7 @@ func (c *caller) newTurn(r roll, ways Ways) *turn {
 	self := c.bell.Self.Station
 	t := &turn{caller: c, roll: r, senders: c.senders(), quiet: map[sender]time.Duration{}, open: c.openRolls(), resting: c.bell.People.Resting(c.bell.Now())}
 	t.room, t.load, t.textIn = map[slot]int{}, newLoad(t.senders, r.spent), map[alerts.PersonID]time.Duration{}
-	for _, way := range []string{ByLine, api.ByCall, api.BySMS, ByLoudspeaker} {
-		left := t.senders.budget(sender{self, way})
-		if way == ByLoudspeaker {
-			left = 1
-		} else {
-			left -= r.spent[sender{self, way}]
-		}
-		for _, s := range []slot{{way, true, false}, {way, false, false}, {way, false, true}} {
-			if s.ended { // ends go beyond the budget
-				left = t.senders.budget(sender{self, way})
-			}
-			t.room[s] = min(ways.RoomFor(Try{Way: way, Terms: r.Terms, Voice: r.Voice, First: s.first, Ended: s.ended}), left)
-		}
-	}
+	t.ways, t.taken = ways, map[string]int{}
 	for of, tries := range r.spent {
 		age := c.age(timer{tryID: tryID{warning: r.Warning, round: r.Round, number: tries}, of: of})
 		for _, way := range meansOf(of.way) {
@@ -155,9 +155,8 @@ func (t *turn) textIsLate(d due, waited time.Duration) bool {
 // ownWay returns the way by which this station makes a try now, or "".
 func (t *turn) ownWay(d due, waited time.Duration) string {
 	self, way := t.bell.Self.Station, meansOf(d.way)[0]
-	hasRoom := func(way string) bool { return t.room[slot{way, d.first(), d.end > 0}] > 0 }
 	switch {
-	case way == ByLoudspeaker && d.person == api.KioskPerson(self) && hasRoom(way):
+	case way == ByLoudspeaker && d.person == api.KioskPerson(self) && t.hasRoom(way, d):
 		return way
 	case way == ByLoudspeaker, way == byPage, t.rests(d):
 		return ""
@@ -177,7 +176,7 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 			silence = waited
 		}
 		hasTurn := before == 0 || silence >= time.Duration(before)*standInAfter
-		if s.station == self && hasRoom(s.way) && hasTurn {
+		if s.station == self && t.hasRoom(s.way, d) && hasTurn {
 			return s.way
 		}
 		if quiet, known := t.quiet[s]; known {
