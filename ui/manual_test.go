@@ -49,7 +49,7 @@ var wordBudgets = map[string]int{
 	"streets":        654,
 	"upgrade":        3119,
 	"village":        2206,
-	"warnings":       1824,
+	"warnings":       1100,
 	"watching":       2513,
 }
 
