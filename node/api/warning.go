@@ -8,7 +8,7 @@ import (
 
 // WarningList is the answer of GET /v1/warnings.
 type WarningList struct {
-	Warnings []WarningView      `json:"warnings" doc:"open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end"`
+	Warnings []WarningView      `json:"warnings" doc:"open ones first: real before drill, then those to move, then by level. A desk or auditor gets all that are kept and touch its area; others get those for their villages, until an hour after the end"`
 	MaySend  bool               `json:"may_send,omitempty" doc:"the asker is at a desk that may pass warnings on"`
 	Older    []alerts.StationID `json:"older,omitempty" doc:"for desks and admins: stations whose release is too old. No new warning can be sent while there are any"`
 	Plain    bool               `json:"plain,omitempty" doc:"for desks: a station is below format 16. Until then a warning has no recording, no village can be taken out, and only a desk that may change a warning can call again"`
@@ -25,7 +25,7 @@ type WarningView struct {
 	IssuedAt    time.Time           `json:"issued_at"`
 	ChangedAt   time.Time           `json:"changed_at" doc:"when it was last updated, or ended"`
 	Provisional bool                `json:"provisional,omitempty" doc:"this version is not on the record yet"`
-	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks: the villages of their area"`
+	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks and auditors: the villages of their area"`
 	MayChange   bool                `json:"may_change,omitempty" doc:"it is open, and all its villages are in this desk's area"`
 	Mine        *WarningDuty        `json:"mine,omitempty" doc:"for somebody who is called by name"`
 	Conflict    *WarningConflict    `json:"conflict,omitempty" doc:"for desks, until the words change"`
@@ -87,6 +87,7 @@ type WarningRoll struct {
 	Warning WarningView   `json:"warning"`
 	Rows    []WarningRow  `json:"rows" doc:"those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed"`
 	Total   *WarningTotal `json:"total,omitempty" doc:"absent: no village has given numbers"`
+	Changes []alerts.Text `json:"changes,omitempty" doc:"who sent, changed and ended it and when, the oldest first"`
 }
 
 // WarningTotal adds up the villages that have given numbers.
@@ -160,7 +161,7 @@ type WarningPerson struct {
 	Role   alerts.Role `json:"role" doc:"village_cadre or grid_leader; of a township, township_centre or dispatcher"`
 	Answer string      `json:"answer,omitempty" enum:"got_it,away"`
 	Tries  int         `json:"tries,omitempty" doc:"by the warning's strongest way, since his latest answer, or since the desk had everybody called again"`
-	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting,texted" doc:"how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call"`
+	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting,texted,heard" doc:"how the latest try went. heard: the recording played to its end, and he pressed nothing. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call"`
 	LastAt time.Time   `json:"last_at,omitzero"`
 }
 

@@ -25,7 +25,7 @@ type warnings interface {
 	Change(ctx context.Context, who alerts.Subject, id string, d api.WarningDraft) (api.WarningView, error)
 	Step(ctx context.Context, who alerts.Subject, id string, s api.WarningStep) (api.WarningView, error)
 	Roll(who alerts.Subject, id string) (api.WarningRoll, error)
-	Form(who alerts.Subject, id string) (sheet.Form, error)
+	Form(who alerts.Subject, id string) ([]sheet.Form, error)
 	Answer(ctx context.Context, who alerts.Subject, id string, a api.WarningAnswerRequest, way string) (api.WarningView, error)
 	Count(ctx context.Context, who alerts.Subject, id string, n api.WarningNumbersRequest) (api.WarningView, error)
 	Doors(ctx context.Context, who alerts.Subject, id, village string) ([]api.WarningDoor, error)
@@ -95,7 +95,7 @@ func (s warningServer) routes(r *router) {
 		desk+"Its words are public and stay in the record."), withWarnings(s, s.send))
 	add(r, signedIn, withDoc(post(one, "change-warning", "Update or widen a warning", 200, tag), desk), withWarnings(s, s.change))
 	add(r, signedIn, withDoc(post(one+"/steps", "step-warning", "End a warning, or call its silent villages again", 200, tag), desk), withWarnings(s, s.step))
-	add(r, signedIn, withDoc(get(one+"/roll", "warning-roll", "Show which villages have answered", tag), desk), withWarnings(s, s.roll))
+	add(r, signedIn, withDoc(get(one+"/roll", "warning-roll", "Show which villages have answered", tag), desk+"Auditors get it without people and replies."), withWarnings(s, s.roll))
 	addFile(r, one+"/roll.xlsx", "warning-roll-xlsx", "Export a warning's roll as XLSX, ready to print", xlsxType, s.file)
 	add(r, signedIn, withDoc(post(one+"/answers", "answer-warning", "Answer a warning", 200, tag),
 		"For those whom the warning calls by name, and for desks. A kiosk cannot answer."), withWarnings(s, s.answer))
@@ -148,7 +148,7 @@ func (s warningServer) file(_ context.Context, c *call, in *warningInput) (*file
 	if err != nil {
 		return nil, err
 	}
-	return newFile("warning.xlsx", xlsxType, func(w io.Writer) error { return sheet.FormsWorkbook(w, f) })
+	return newFile("warning.xlsx", xlsxType, func(w io.Writer) error { return sheet.FormsWorkbook(w, f...) })
 }
 
 func (s warningServer) answer(ctx context.Context, who alerts.Subject, in *warningBodyInput[api.WarningAnswerRequest]) (api.WarningView, error) {

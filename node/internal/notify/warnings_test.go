@@ -312,8 +312,8 @@ func TestAWarningsWaysGrowWithItsLevel(t *testing.T) {
 		n.step("end")
 		p.gets(leader, 10*time.Minute, "洪水红色预警已解除。解除时间：1月1日08:28。")
 		p.gets(township, 0)
-		if form, err := p.warnings.Form(n.desk, n.id); err != nil || form.Rows[0][2] != "结束时还在叫" {
-			p.t.Errorf("the report has %v (%v)", form.Rows, err)
+		if form, err := p.warnings.Form(n.desk, n.id); err != nil || form[0].Rows[0][2] != "结束时还在叫" {
+			p.t.Errorf("the report has %v (%v)", form, err)
 		}
 	})
 }

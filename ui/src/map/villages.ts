@@ -18,8 +18,8 @@ export interface VillageMark {
 }
 
 /** The gravest first. */
-const looks = ['silent', 'help', 'calling', 'answered', 'chosen', 'free'] as const;
-const radii: Record<VillageMark['look'], number> = { silent: 11, help: 13, calling: 6, answered: 5, chosen: 8, free: 5 };
+const looks = ['silent', 'help', 'lacking', 'calling', 'answered', 'chosen', 'free'] as const;
+const radii: Record<VillageMark['look'], number> = { silent: 11, help: 13, lacking: 7, calling: 6, answered: 5, chosen: 8, free: 5 };
 /** How near a tap must be to a village, in pixels. */
 const reach = 24;
 /** So many villages are all named at any zoom. */
@@ -56,8 +56,9 @@ function label(m: VillageMark, p: L.Point, palette: Palette, labels: Labels): vo
 
 function drawMark(c: CanvasRenderingContext2D, m: VillageMark, p: L.Point, palette: Palette): void {
   const r = radii[m.look];
-  const colours = { silent: palette.grades[1], help: palette.honey, calling: palette.text, answered: palette.fine, chosen: palette.act, free: palette.ink };
+  const colours = { silent: palette.grades[1], help: palette.honey, lacking: palette.grades[2], calling: palette.text, answered: palette.fine, chosen: palette.act, free: palette.ink };
   dot(c, p, r, colours[m.look]);
+  if (m.look === 'lacking') c.fillRect(p.x - r, p.y - r, 2 * r, 2 * r);
   if (m.look === 'silent') dot(c, p, r - 3.5, palette.paper);
   if (m.look === 'calling' || m.look === 'free') dot(c, p, r - 1.5, palette.paper);
   c.save();

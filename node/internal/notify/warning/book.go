@@ -113,7 +113,8 @@ func group(d *alerts.Directory, pending map[alerts.Hash]alerts.Event) map[string
 // book is the fold of one warning's events. Their order does not matter.
 type book struct {
 	versions
-	from mark
+	from   mark
+	events *events
 
 	said     map[answerKey]said
 	lastSaid map[alerts.PersonID]time.Time
@@ -180,7 +181,7 @@ type sender struct {
 // fold returns nil while only facts have arrived.
 func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book {
 	b := &book{
-		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
+		from: ev.mark(), events: ev, said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
 		tries: map[tryKey][]try{}, earlier: map[tryKey]bool{}, texted: map[alerts.PersonID]bool{}, spent: map[sender]int{},
 		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{},
 		misled: map[string]bool{}, replies: map[string][]*alerts.Event{}, read: map[replyKey]bool{}, versions: foldVersions(ev),

@@ -3,6 +3,7 @@ package warning
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -19,49 +20,87 @@ var formWords = map[string]string{
 	byPage: "页面", api.ByPush: "推送", api.BySMS: "短信", api.ByCall: "电话按键", byDesk: "人工记的",
 }
 
-// Form returns a desk's roll for the report upward: by township, and without telephone numbers.
-func (r *Room) Form(who alerts.Subject, id string) (sheet.Form, error) {
+// Form returns a roll for the report upward: every village as it last stood, and then a sheet for each round. A round lasts until
+// the words change or everybody is asked again.
+func (r *Room) Form(who alerts.Subject, id string) ([]sheet.Form, error) {
 	roll, err := r.Roll(who, id)
-	if err != nil {
-		return sheet.Form{}, err
+	b := r.read()[id]
+	if err != nil || b == nil {
+		return nil, err
 	}
-	w, now := roll.Warning, r.bell.Now()
+	now, began, forms := r.rollOf(b), b.won[0], make([]sheet.Form, 1)
+	all, round := map[string]formVillage{}, map[string]formVillage{}
+	for k, e := range b.won {
+		then, next := now, e
+		if k+1 < len(b.won) {
+			then, next = r.rollBefore(now, b.won[k+1]), b.won[k+1]
+		}
+		for _, v := range shownTo(who, then.entries) {
+			round[v.id] = formVillage{WarningRow: r.row(then, v, nil)}
+		}
+		for _, v := range now.plan.onlyIn(who, setOf(e), setOf(next)) {
+			row := round[v.id].WarningRow
+			row.Numbers = r.shownNumbers(b, v.id) // a cut-off box may have given them since
+			round[v.id] = formVillage{row, clock(next.At) + "移出预警。"}
+		}
+		if next == e || setOf(next).Asked != then.Asked || !sameWords(setOf(next).Terms, then.Terms) {
+			f := formOf(fmt.Sprintf("第%d轮", len(forms)), then.book, round, next == e && b.open(r.bell.Now()))
+			f.Subtitle += fmt.Sprintf("%s由%s于%s发出。%s", f.Name, r.nameOf(began.Actor), clock(began.At), f.Notes[0])
+			maps.Copy(all, round)
+			forms, round, began = append(forms, f), map[string]formVillage{}, next
+		}
+	}
+	forms[0] = formOf("叫应情况", b, all, b.open(r.bell.Now()))
+	forms[0].Subtitle += fmt.Sprintf("%s转发，截至%s。共 %d 轮，各轮的应答见后面各表", b.issuedAt.In(alerts.ChinaTime).Format("2006年1月2日15:04"), clock(r.bell.Now()), len(forms)-1)
+	for _, c := range roll.Changes {
+		forms[0].Notes = append(forms[0].Notes, c.Zh)
+	}
+	return forms, nil
+}
+
+type formVillage struct {
+	api.WarningRow
+	remark string
+}
+
+// formOf returns one sheet: by township, and without telephone numbers.
+func formOf(name string, b *book, villages map[string]formVillage, open bool) sheet.Form {
 	f := sheet.Form{
-		Title: title(w.Terms) + "叫应情况表", Landscape: true, Widths: []int{12, 16, 14, 10, 16, 18, 18, 9, 9, 9, 18},
-		Subtitle: fmt.Sprintf("%s发布，%s转发，截至%s", w.Terms.Issuer, w.IssuedAt.In(alerts.ChinaTime).Format("2006年1月2日15:04"), clock(now)),
-		Table: sheet.Table{Name: "叫应情况", Headers: []string{
-			"乡镇", "村", "叫应情况", "应答人", "应答方式", "应答时间", "派人上门", "应转移", "已转移", "要帮忙", "报数时间",
+		Title: title(b.Terms) + "叫应情况表", Landscape: true, Widths: []int{12, 16, 14, 10, 16, 18, 18, 9, 9, 9, 18, 30},
+		Subtitle: fmt.Sprintf("%s%s发布，", b.Terms.Issuer, clock(time.Unix(cmp.Or(b.Terms.Issued, b.issuedAt.Unix()), 0))),
+		Table: sheet.Table{Name: name, Headers: []string{
+			"乡镇", "村", "叫应情况", "应答人", "应答方式", "应答时间", "派人上门", "应转移", "已转移", "要帮忙", "报数时间", "备注",
 		}},
-		Notes: []string{"要求：" + w.Terms.Advice},
+		Notes: []string{"要求：" + b.Terms.Advice},
 	}
-	slices.SortStableFunc(roll.Rows, func(a, b api.WarningRow) int {
+	rows := slices.SortedFunc(maps.Values(villages), func(a, b formVillage) int {
 		return cmp.Or(cmp.Compare(a.Village.Township, b.Village.Township), cmp.Compare(a.Village.Name, b.Village.Name))
 	})
-	for _, row := range roll.Rows {
-		if row.State == calling && w.State != "open" {
+	var t *api.WarningTotal
+	in, lacking := map[string]int{}, 0
+	for _, row := range rows {
+		if row.State == calling && (!open || row.remark != "") {
 			row.State = calledToEnd
 		}
-		f.Rows = append(f.Rows, formRow(row))
+		if row.LacksWords {
+			row.remark, lacking = row.remark+"答复了，但还没收到具体内容", lacking+1
+		}
+		in[row.State]++
+		f.Rows, t = append(f.Rows, append(formRow(row.WarningRow), row.remark)), addUp(t, row.Numbers)
 	}
 	f.Total = make([]any, len(f.Headers))
-	f.Total[0], f.Total[1], f.Total[2] = "合计", fmt.Sprintf("%d 个村", len(roll.Rows)), fmt.Sprintf("已叫应 %d 个", cmp.Or(w.Tally, new(api.WarningTally)).Answered)
-	if t := roll.Total; t != nil {
+	f.Total[0], f.Total[1], f.Total[2], f.Total[11] = "合计", fmt.Sprintf("%d 个村", len(rows)), fmt.Sprintf("已叫应 %d 个", in[answered]), fmt.Sprintf("其中 %d 个还没收到具体内容", lacking)
+	if t != nil {
 		f.Total[7], f.Total[8], f.Total[9] = t.ToMove, t.Moved, t.NeedHelp
 		f.Notes = append(f.Notes, fmt.Sprintf("人数合计只含报了数的 %d 个村，最早的数是%s报的。", t.Villages, clock(t.Oldest)))
 	}
-	f.Notes = append(f.Notes, subtotals(roll.Rows)...)
-	if w.Asked > 1 {
-		f.Notes = append(f.Notes, "预警更新后各村重新应答过，表中是最新的级别和最近一次的应答。")
-	}
-	if w.State == "ended" {
-		f.Notes = append(f.Notes, "已于"+clock(w.ChangedAt)+"解除。")
-	}
+	f.Notes = append(f.Notes, subtotals(rows)...)
 	f.Notes = append(f.Notes, "没叫应：几遍都没人答复，或负责人不在村里，或电话打不出去。还在叫：还没叫完。人工记的：应答人一栏是记录的值班员。")
-	return f, nil
+	return f
 }
 
 // subtotals returns a line for each township of the sorted rows. As rows of the table they would spoil its sums and filters.
-func subtotals(rows []api.WarningRow) (lines []string) {
+func subtotals(rows []formVillage) (lines []string) {
 	for len(rows) > 0 {
 		township, villages, woken := rows[0].Village.Township, 0, 0
 		var t *api.WarningTotal

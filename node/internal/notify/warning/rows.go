@@ -3,14 +3,24 @@ package warning
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
 
-// Roll returns the villages of a desk's area.
+// audits reports whether somebody reads rolls as an auditor at a post or centre, without a desk.
+func audits(who alerts.Subject) bool {
+	return who.Kind.Trusted() && who.Has(alerts.Auditor) && !atDesk(who)
+}
+
+func shownTo(who alerts.Subject, entries []entry) []entry {
+	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.inAreaOf(who) && !(audits(who) && audits(who.Within(e.place))) })
+}
+
+// Roll returns the villages of a desk's or an auditor's area.
 func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err error) {
-	if !atDesk(who) {
+	if !atDesk(who) && !audits(who) {
 		return out, notADesk()
 	}
 	b, err := r.find(id)
@@ -20,7 +30,10 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 	r.nameReplies()
 	one := r.rollOf(b)
 	out.Warning, _ = r.view(who, one)
-	entries := inAreaOf(who, one.entries)
+	entries := shownTo(who, one.entries)
+	if len(entries) > 0 {
+		out.Changes = r.changes(who, one)
+	}
 	slices.SortStableFunc(entries, func(a, b entry) int {
 		return cmp.Or(slices.Index(states, a.state)-slices.Index(states, b.state), cmp.Compare(a.Township, b.Township))
 	})
@@ -32,6 +45,9 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 	for k, e := range entries {
 		out.Rows[k] = r.row(one, e, alive)
 		out.Rows[k].Ring = one.whomToRing(who.Person, e, out.Rows[k].People)
+		if audits(who) {
+			out.Rows[k].People, out.Rows[k].Ring, out.Rows[k].Replies = nil, nil, nil
+		}
 		out.Total = addUp(out.Total, out.Rows[k].Numbers)
 	}
 	waits := func(row api.WarningRow) bool {
@@ -56,7 +72,7 @@ func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.Warni
 		}
 	}
 	if e.state == answered {
-		row.Answer = &api.WarningAnswer{By: r.nameOf(e.answer.by), Way: e.answer.way, At: e.answer.at}
+		row.Answer = &api.WarningAnswer{By: r.nameOf(e.answer.by), Way: strings.Replace(e.answer.way, ByVoice, api.ByCall, 1), At: e.answer.at}
 	}
 	for _, p := range e.people {
 		row.People = append(row.People, one.shownPerson(p, e.id))
@@ -87,7 +103,7 @@ func (r roll) whomToRing(asker alerts.PersonID, e entry, people []api.WarningPer
 	})
 	slices.SortStableFunc(worth, func(a, b api.WarningPerson) int {
 		return cmp.Or(trueFirst(a.Answer == gotIt, b.Answer == gotIt), trueFirst(a.Answer != away, b.Answer != away),
-			trueFirst(a.Last == string(NoKey), b.Last == string(NoKey)))
+			trueFirst(a.Last == string(Heard), b.Last == string(Heard)), trueFirst(a.Last == string(NoKey), b.Last == string(NoKey)))
 	})
 	rungOut := func(p api.WarningPerson) bool {
 		return e.state == silent && (p.Last == string(NoAnswer) || p.Last == string(Busy))

@@ -16,7 +16,7 @@ func (r *Room) List(who alerts.Subject) api.WarningList {
 		out.Older = r.bell.County.OlderStations(alerts.FormatWarnings)
 	}
 	books := r.current()
-	if out.MaySend {
+	if out.MaySend || audits(who) {
 		out.Plain = r.plain()
 		books = r.all()
 	}
@@ -51,6 +51,8 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		for _, e := range own {
 			v.Unread += len(r.unread(one.book, one.replies[e.id]))
 		}
+	} else if seen := shownTo(who, entries); len(seen) > 0 {
+		v.Tally = tally(seen)
 	}
 	if d, called := one.dutyOf(who.Person); called {
 		v.Mine = r.shownDuty(one, d)
@@ -136,5 +138,5 @@ func (r *Room) nameOf(id alerts.PersonID) string {
 	if p, ok := r.bell.People.Person(id); ok {
 		return cmp.Or(c.Name, p.Name)
 	}
-	return cmp.Or(c.Name, "已离开的人员")
+	return cmp.Or(c.Name, "已离开的人员 "+string(id)) // the name is erased, and the audit has the id
 }

@@ -21,6 +21,7 @@ type versions struct {
 	issuedAt           time.Time
 	changedAt          time.Time
 
+	won      []*alerts.Event // the versions that stood, in order
 	stood    map[uint64]*alerts.WarningSet
 	pending  map[uint64][]alerts.Hash // by version: the Prev of what is built on it
 	lost     map[alerts.Hash]*alerts.WarningSet
@@ -91,7 +92,7 @@ func (v *versions) win(e *alerts.Event) {
 	if v.conflict != nil && alike(set, setOf(v.conflict.lost)) { // it was sent again
 		v.conflict = nil
 	}
-	v.WarningSet, v.event, v.stood[set.Version] = set, e, set
+	v.WarningSet, v.event, v.stood[set.Version], v.won = set, e, set, append(v.won, e)
 }
 
 func (v *versions) lose(e *alerts.Event) {

@@ -68,6 +68,10 @@ export class Warnings {
     return this.#loaded.may_send ?? false;
   }
 
+  get plain(): boolean {
+    return this.#loaded.plain ?? false;
+  }
+
   /** The stations whose release is too old for warnings. */
   get older(): string[] {
     return this.#loaded.older ?? [];

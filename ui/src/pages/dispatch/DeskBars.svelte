@@ -33,6 +33,7 @@
   <NewsBar {desk} {opened} {show} />
   <ChannelBar {desk} {opened} show={(_, id) => show(id)} />
   {#each board.asking as w (w.id)}<OwnAnswer {desk} {board} warning={w} />{/each}
+  {#each board.expiring as w (w.id)}<OwnAnswer {desk} {board} warning={w} expires />{/each}
   {#each warnings as w (w.id)}<WarningLine warning={w} show={() => board.show(w)} />{/each}
   <TroubleStrip county={desk.county} />
 </div>

@@ -2,6 +2,7 @@
   import { onMount } from 'svelte';
   import type { Category, Client, Grids, HistoryIncident, HistoryPage, Report, StationInfo, Tally, VillageMonth, VillageReport } from './types';
   import Audit from '../../audit/Audit.svelte';
+  import Warnings from '../../audit/Warnings.svelte';
   import type { Cell, Coded } from '../../lib/api/api';
   import { has, type Session } from '../../lib/session/session.svelte';
   import PageButtons from '../../parts/PageButtons.svelte';
@@ -20,7 +21,7 @@
 
   const { client, session }: { client: Client; session: Session } = $props();
 
-  let view = $state<'month' | 'find' | 'figures' | 'audit'>('month');
+  let view = $state<'month' | 'find' | 'figures' | 'audit' | 'warnings'>('month');
   let asked = $state<Asked>({ ...nothing });
   let shown = $state<Asked>({ ...nothing }); // the filters of the last request
   let incidents = $state.raw<HistoryIncident[]>([]);
@@ -106,6 +107,7 @@
     {#if has(session.person, ['auditor', 'admin'])}
       <button type="button" aria-pressed={view === 'audit'} onclick={() => (view = 'audit')}>{say('audit.title')}</button>
     {/if}
+    {#if has(session.person, ['auditor'])}<button type="button" aria-pressed={view === 'warnings'} onclick={() => (view = 'warnings')}>{say('roll.earlier')}</button>{/if}
   </nav>
   <span class="name">{session.person?.name}</span>
   {#if view !== 'month'}<button type="button" onclick={() => window.print()}>{say('history.print')}</button>{/if}
@@ -123,6 +125,8 @@
     {#if named}<Month {client} {session} {categories} {tallies} {stations} {grids} />{/if}
   {:else if view === 'audit'}
     <Audit {client} {stations} />
+  {:else if view === 'warnings'}
+    <Warnings {client} {save} />
   {:else if view === 'find'}
     <div class="files">
       <button type="button" onclick={() => save(findPath(shown, '', '.csv'), 'history.csv')}>{say('history.file', { kind: 'CSV' })}</button>

@@ -14,13 +14,13 @@
   import AskOnce from './AskOnce.svelte';
   import { searchOf } from './draft';
   import Replies from './Replies.svelte';
-  import { isSilent, listsOf, marksOf, repliesOf, type ByHand } from './roll';
+  import { isSilent, listsOf, marksOf, readOut, repliesOf, type ByHand } from './roll';
   import RollAnswered from './RollAnswered.svelte';
   import RollHead from './RollHead.svelte';
   import RollLegend from './RollLegend.svelte';
   import RollReplies from './RollReplies.svelte';
   import RollUnanswered from './RollUnanswered.svelte';
-  import { tallyWords, unanswered } from './tally';
+  import { notGreen, tallyWords } from './tally';
   import VillageDialog from './VillageDialog.svelte';
   import VillagesMap from './VillagesMap.svelte';
   import WarningForm from './WarningForm.svelte';
@@ -42,7 +42,7 @@
   let typed = $state('');
   let dialog = $state<'change' | 'end'>();
   /** As it was when its button was pressed: the rows move with every reading. */
-  let noting = $state.raw<{ row: WarningRow; what: ByHand; version: number }>();
+  let noting = $state.raw<{ row: WarningRow; what: ByHand; of: WarningView }>();
 
   // The desk makes a new roll for another warning. A request may outlive the roll, and with it the prop.
   // svelte-ignore state_referenced_locally
@@ -110,7 +110,7 @@
   const open = (id: string): void => void (openedID = id);
 
   function note(row: WarningRow, what: ByHand): void {
-    [openedID, noting] = ['', { row, what, version: warning.version }];
+    [openedID, noting] = ['', { row, what, of: warning }];
   }
 
   function changed(): void {
@@ -121,7 +121,7 @@
 
 <main aria-label={say('roll.title')} aria-busy={!roll && !stale}>
   <div class="left">
-    <RollHead {warning} ready={roll !== undefined} change={() => (dialog = 'change')} end={() => (dialog = 'end')} />
+    <RollHead {warning} changes={roll?.changes} ready={roll !== undefined} change={() => (dialog = 'change')} end={() => (dialog = 'end')} />
     {@render bars()}
     <div class="map"><VillagesMap county={desk.county} {marks} choose={open} /></div>
     <RollLegend unplaced={rows.length - marks.length} />
@@ -129,9 +129,9 @@
   <div class="right">
     <div class="count">
       <h2 class:lacks={rows.some(isSilent)} aria-live="polite">{tallyWords(warning)}</h2>
-      <p class="quiet">{unanswered(warning) ? say('roll.answered', { n: warning.tally?.answered ?? 0 }) : ''} <span role="status">{calledAgain}</span></p>
+      <p class="quiet">{notGreen(warning) ? say('roll.answered', { n: (warning.tally?.villages ?? 0) - notGreen(warning) }) : ''} <span role="status">{calledAgain}</span></p>
       <button type="button" class="plain" disabled={busy} onclick={() => attempt(save)}>{say('roll.save')}</button>
-      {#if warning.may_change && unanswered(warning)}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('roll.call_again')}</button>{/if}
+      {#if isOpen && (warning.may_change ?? !warnings.plain) && notGreen(warning)}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('roll.call_again')}</button>{/if}
     </div>
     {#if replies.length}<RollReplies {replies} unread={warning.unread ?? 0} {take} />{/if}
     <input type="search" aria-label={say('roll.form.search')} placeholder={say('roll.form.search')} bind:value={typed} />
@@ -147,12 +147,12 @@
     {#if opened.replies}<Replies replies={repliesOf([opened])} label={say('roll.replies')} {take} />{/if}
   </VillageDialog>
 {:else if noting}
-  {@const { row, what, version } = noting}
+  {@const { row, what, of } = noting}
   <AskOnce
     title={say(`roll.ask.${what}`, { village: [row.village.township, row.village.name].filter(Boolean).join(' ') })}
-    means={say(what === 'send' ? 'roll.ask.send.means' : 'roll.ask.answer.means')}
+    means={what === 'send' ? say('roll.ask.send.means') : `${readOut(of.terms)} ${say('roll.ask.answer.means')}`}
     yes={say('roll.ask.yes')}
-    agree={() => post('answers', { version, village: row.village.id, answer: what === 'send' ? 'sent_to_door' : 'reached' })}
+    agree={() => post('answers', { version: of.version, village: row.village.id, answer: what === 'send' ? 'sent_to_door' : 'reached' })}
     close={() => (noting = undefined)}
   />
 {:else if dialog === 'end'}

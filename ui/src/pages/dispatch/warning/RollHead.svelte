@@ -1,16 +1,16 @@
 <script lang="ts">
-  import type { WarningView } from '../../../lib/api/api';
+  import type { WarningRoll, WarningView } from '../../../lib/api/api';
   import Menu from '../../../parts/Menu.svelte';
   import { minuteWords } from '../../../words/warning';
-  import { say } from '../../../words/words.svelte';
+  import { chosen, say } from '../../../words/words.svelte';
   import { conflictWords } from './conflict';
   import { overWords } from './tally';
   import Terms from './Terms.svelte';
 
-  const { warning: w, ready, change, end }: { warning: WarningView; ready: boolean; change: () => void; end: () => void } = $props();
+  const { warning: w, changes, ready, change, end }: { warning: WarningView; changes: WarningRoll['changes']; ready: boolean; change: () => void; end: () => void } = $props();
 
   const facts = $derived([
-    say('roll.issued', { issuer: w.terms.issuer, time: minuteWords(w.issued_at) }),
+    say('roll.issued', { issuer: `${w.terms.issuer} ${w.terms.issued ? minuteWords(w.terms.issued * 1000) : ''}`.trim(), time: minuteWords(w.issued_at) }),
     say('roll.area', { townships: w.tally?.townships ?? 0, n: w.tally?.villages ?? 0 }),
     ...(w.state === 'open' ? [say('roll.until', { time: minuteWords(w.terms.until * 1000) })] : []),
   ]);
@@ -27,6 +27,7 @@
       <strong class="badge">{overWords(w)}</strong>
     {/if}
   </Terms>
+  <details><summary class="quiet">{say('roll.changes')}</summary><p>{#each changes ?? [] as c, k (k)}{c[chosen.language]}<br />{/each}</p></details>
   {#if w.provisional}<p class="notice">{say('roll.provisional')}</p>{/if}
   {#if w.conflict}<p class="notice" role="alert">{#each conflictWords(w, w.conflict) as line (line)}<span>{line}</span>{/each}</p>{/if}
 </section>

@@ -6,7 +6,7 @@
 </script>
 
 <ul class="quiet">
-  {#each ['silent', 'calling', 'help', 'answered', 'cut_off'] as const as look (look)}
+  {#each ['silent', 'lacking', 'calling', 'help', 'answered', 'cut_off'] as const as look (look)}
     <li><span class={look} aria-hidden="true">{look === 'cut_off' ? '×' : ''}</span>{say(`roll.legend.${look}`)}</li>
   {/each}
   {#if unplaced}<li>{say('roll.unplaced', { n: unplaced })}</li>{/if}
@@ -43,6 +43,10 @@
   }
   .calling {
     border: 1.5px solid var(--ink);
+  }
+  .lacking {
+    border-radius: 0;
+    background: var(--g2);
   }
   .help {
     background: var(--honey);

@@ -4,7 +4,7 @@
   import Phone from './Phone.svelte';
   import { happened, isSilent, nextByHand, type ByHand } from './roll';
 
-  // The villages that have not answered. None is ever folded away.
+  // The villages that have not answered, or lack the words. None is ever folded away.
   const { silent, calling, open, note }: {
     silent: WarningRow[];
     calling: WarningRow[];
@@ -26,6 +26,7 @@
           <span>
             {happened(r)}
             <small>
+              {#if r.lacks_words}<span class="badge g2">{say('roll.legend.lacking')}</span>{/if}
               {#if r.box === 'cut_off'}<span class="cut">{say('roll.legend.cut_off')}</span>{/if}
               {#if r.loudspeaker}<span class="quiet">{say('roll.loudspeaker')}</span>{/if}
             </small>

@@ -8,7 +8,7 @@
   import { minuteWords } from '../../../words/warning';
   import { say, sayName } from '../../../words/words.svelte';
   import Phone from './Phone.svelte';
-  import { happened, personWords, type ByHand } from './roll';
+  import { happened, personWords, readOut, type ByHand } from './roll';
 
   // One village of the roll: its people, what the desk can note by hand, and its three numbers.
   const { row: r, warning, note, count, close, children }: {
@@ -32,7 +32,7 @@
 
   const isOpen = $derived(warning.state === 'open');
   const people = $derived([...(r.people ?? []), ...(r.ring && !r.people?.some((p) => p.name === r.ring?.name) ? [r.ring] : [])]);
-  const byHand = $derived<ByHand[]>(r.sent_to_door ? ['rang', 'found'] : ['rang', 'send']);
+  const byHand = $derived<ByHand[]>(r.lacks_words ? ['rang'] : r.sent_to_door ? ['rang', 'found'] : ['rang', 'send']);
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
@@ -50,6 +50,7 @@
 
 <Dialog title={[r.village.township, r.village.name].filter(Boolean).join(' ')} {close}>
   <p><strong>{happened(r)}</strong> {#if r.loudspeaker}<span class="quiet">{say('roll.loudspeaker')}</span>{/if}</p>
+  {#if r.lacks_words}<p class="notice"><strong>{say('roll.legend.lacking')}</strong> {isOpen ? readOut(warning.terms) : ''}</p>{/if}
   {#if r.box === 'cut_off'}<p class="notice">{say('roll.cut_off.means')}</p>{/if}
   {@render children()}
   <ul aria-label={say('roll.people')}>
@@ -60,7 +61,7 @@
       </li>
     {/each}
   </ul>
-  {#if isOpen && r.state !== 'answered'}
+  {#if isOpen && (r.state !== 'answered' || r.lacks_words)}
     <div class="beside">{#each byHand as what (what)}<button type="button" onclick={() => note(r, what)}>{say(`roll.hand.${what}`)}</button>{/each}</div>
   {/if}
   {#if r.numbers}

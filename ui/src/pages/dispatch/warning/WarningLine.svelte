@@ -3,12 +3,12 @@
   import DrillMark from '../../../parts/DrillMark.svelte';
   import { warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
-  import { overWords, tallyWords, unanswered } from './tally';
+  import { notGreen, overWords, tallyWords } from './tally';
 
   // One line for a warning, which leads to its roll.
   const { warning: w, show }: { warning: WarningView; show: (w: WarningView) => void } = $props();
 
-  const lacks = $derived(w.conflict !== undefined || w.unread !== undefined || (w.state === 'open' && unanswered(w) > 0));
+  const lacks = $derived(w.conflict !== undefined || w.unread !== undefined || (w.state === 'open' && notGreen(w) > 0));
 </script>
 
 <button type="button" class:lacks class:red={w.terms.level === 'red'} onclick={() => show(w)}>

@@ -1,6 +1,6 @@
-import type { WarningPerson, WarningReply, WarningRow, WarningVillage } from '../../../lib/api/api';
+import type { WarningPerson, WarningReply, WarningRow, WarningTerms, WarningVillage } from '../../../lib/api/api';
 import type { VillageMark } from '../../../map/villages';
-import { minuteWords } from '../../../words/warning';
+import { adviceWords, minuteWords, warningTitle } from '../../../words/warning';
 import { say } from '../../../words/words.svelte';
 
 // What the roll says of its villages.
@@ -18,10 +18,10 @@ const isOfVillage = (p: WarningPerson): boolean => p.role === 'village_cadre' ||
 /** The roll's lists, in the station's order. A village that needs help is listed for that even if it has not answered. */
 export function listsOf(rows: WarningRow[]): Record<'silent' | 'calling' | 'help' | 'rest', WarningRow[]> {
   return {
-    silent: rows.filter(isSilent),
+    silent: [...rows.filter(isSilent), ...rows.filter((r) => r.lacks_words)],
     calling: rows.filter((r) => r.state === 'calling'),
     help: rows.filter(helpOf).sort((a, b) => helpOf(b) - helpOf(a)),
-    rest: rows.filter((r) => r.state === 'answered' && !helpOf(r)),
+    rest: rows.filter((r) => r.state === 'answered' && !r.lacks_words && !helpOf(r)),
   };
 }
 
@@ -40,11 +40,15 @@ export const repliesOf = (rows: WarningRow[]): Reply[] =>
 
 /** The next step for a village that has not answered: somebody must go there if none of its people can be rung. */
 export function nextByHand(r: WarningRow): ByHand {
+  if (r.lacks_words) return 'rang';
   if (r.sent_to_door) return 'found';
   const inVain = r.ring?.answer === 'away' || ['no_answer', 'busy'].includes(r.ring?.last ?? '');
   const canRing = r.ring?.phone && isOfVillage(r.ring) && !inVain;
   return canRing || r.state === 'calling' ? 'rang' : 'send';
 }
+
+/** What a desk says to a village that it rings. */
+export const readOut = (terms: WarningTerms): string => say('roll.read_out', { title: (terms.drill ? `${say('app.drill')} ` : '') + warningTitle(terms), advice: adviceWords(terms) });
 
 /** How far the warning has come with one person. */
 export function personWords(p: WarningPerson): string {
@@ -58,7 +62,7 @@ export function happened(r: WarningRow): string {
   if (r.sent_to_door) return say('roll.sent_to_door', { time: minuteWords(r.sent_to_door) });
   const people = (r.people ?? []).filter(isOfVillage);
   if (r.state === 'nobody') return say(people.length ? 'roll.no_numbers' : 'roll.nobody');
-  const telling = people.find((p) => !p.answer && p.last === 'no_key') ?? people.find((p) => p.answer === 'away');
+  const telling = people.find((p) => !p.answer && ['heard', 'no_key'].includes(p.last ?? '')) ?? people.find((p) => p.answer === 'away');
   if (telling) return say('roll.person', { name: telling.name, what: personWords(telling) });
   if (people.length && people.every((p) => ['failed', 'wrong_number', 'no_way'].includes(p.last ?? ''))) return say('roll.unreachable', { n: people.length });
   if (people.some((p) => p.last === 'texted') && !people.some((p) => p.tries ?? p.last === 'begun')) return say('roll.last.texted');
@@ -70,7 +74,7 @@ export function marksOf(rows: WarningRow[]): VillageMark[] {
   return rows.flatMap((r) => {
     const { id, name, place } = r.village;
     const state = r.state === 'answered' ? 'answered' : 'calling';
-    const look = isSilent(r) ? 'silent' : helpOf(r) ? 'help' : state;
+    const look = isSilent(r) ? 'silent' : helpOf(r) ? 'help' : r.lacks_words ? 'lacking' : state;
     return place ? [{ id, name, place, look, help: helpOf(r), cutOff: r.box === 'cut_off' }] : [];
   });
 }

@@ -2,13 +2,14 @@ import type { WarningView } from '../../../lib/api/api';
 import { minuteWords } from '../../../words/warning';
 import { say } from '../../../words/words.svelte';
 
-/** How many villages of this desk's area have not answered. */
-export const unanswered = ({ tally }: WarningView): number => (tally ? tally.villages - tally.answered : 0);
+/** How many villages of this desk's area have not answered, or lack the words. */
+export const notGreen = ({ tally }: WarningView): number => (tally ? tally.villages - tally.answered + (tally.lacks_words ?? 0) : 0);
 
 export function tallyWords(w: WarningView): string {
-  const n = unanswered(w);
-  if (n === 0) return say('roll.all_answered', { n: w.tally?.villages ?? 0 });
-  return say(w.state === 'open' ? 'roll.unanswered' : 'roll.unanswered.over', { n });
+  const lacking = w.tally?.lacks_words ?? 0;
+  const n = notGreen(w) - lacking;
+  const parts = [n && say(w.state === 'open' ? 'roll.unanswered' : 'roll.unanswered.over', { n }), lacking && say('roll.lacking', { n: lacking })];
+  return parts.filter(Boolean).join(' · ') || say('roll.all_answered', { n: w.tally?.villages ?? 0 });
 }
 
 /** When a warning was ended or has expired; empty while it is open. */
