@@ -65,7 +65,7 @@ func TestTheFileOfAWarningHasEveryRoundAndWhoMadeIt(t *testing.T) {
 		warningAs[any](m, 200, post, desk, id+"/numbers", api.WarningNumbersRequest{Village: rung, ToMove: 80, Moved: 70, NeedHelp: 2})
 
 		// The box takes an answer to the first words after the correction, of which it knows nothing.
-		m.net.Partition([]string{m.machine[post]}, []string{m.machine[xinzhuang]})
+		m.net.Split([]string{post}, []string{xinzhuang})
 		change(desk, func(d *api.WarningDraft) { d.Terms.Until += 3600 })
 		change(desk, func(d *api.WarningDraft) { d.Remove = []string{rung} })
 		change(second, func(d *api.WarningDraft) { d.Terms.Advice, d.AskAgain = "=改到中学", true })
@@ -75,7 +75,7 @@ func TestTheFileOfAWarningHasEveryRoundAndWhoMadeIt(t *testing.T) {
 		m.eventually(2*time.Minute, "the box is back", m.agreed)
 
 		// New words that ask nobody again leave an answered village without them.
-		warningAs[any](m, 200, post, desk, id+"/answers", api.WarningAnswerRequest{Version: 4, Answer: "reached", Village: m.villageID("曹家务村")})
+		warningAs[any](m, 200, post, desk, id+"/answers", api.WarningAnswerRequest{Version: 4, Answer: "reached", Village: m.villageID("南曹家务村")})
 		change(desk, func(d *api.WarningDraft) { d.Terms.Advice = "改到乡政府" })
 		warningAs[any](m, 200, post, second, id+"/steps", api.WarningStep{Version: 5, Step: "end"})
 		m.eventually(10*time.Second, "it is on the record", m.agreed)
@@ -92,7 +92,7 @@ func TestTheFileOfAWarningHasEveryRoundAndWhoMadeIt(t *testing.T) {
 		last := file["叫应情况"]
 		m.hasLine(last, "乡镇|村|叫应情况|应答人|应答方式|应答时间|派人上门|应转移|已转移|要帮忙|报数时间|备注")
 		m.hasLine(last, "张永村|已叫应|李静|人工记的", "|80|70|2|", "移出预警")
-		m.hasLine(last, "曹家务村|已叫应", "还没收到具体内容")
+		m.hasLine(last, "南曹家务村|已叫应", "还没收到具体内容")
 		m.hasLine(last, "合计", "其中 1 个")
 		for _, step := range []string{"李静：转发洪水", "李静：有效到", "李静：移出 1 个村：张永村", "周强：改为洪水红色预警“=改到中学”", "周强：解除"} {
 			m.hasLine(last, step)
@@ -145,7 +145,20 @@ func TestAnAuditorReadsTheRollsOfHisAreaAndChangesNothing(t *testing.T) {
 			t.Errorf("his file has %s", file)
 		}
 
-		warningAs[any](m, 200, post, desk, id+"/steps", api.WarningStep{Version: 1, Step: "end"})
+		// His township is taken out of it, and he can still read how it went there.
+		less := api.WarningDraft{Version: 1, Terms: draft.Terms}
+		for _, v := range must(m.nodes[post].warnings.Villages(m.subject(post, "disp-li"))) {
+			if v.Township == "曹家务乡" {
+				less.Remove = append(less.Remove, v.ID)
+			}
+		}
+		warningAs[any](m, 200, post, desk, id, less)
+		if list := warningAs[api.WarningList](m, 200, post, limited, "", nil).Warnings; len(list) != 1 || list[0].Tally == nil || list[0].State != "ended" {
+			t.Errorf("he is shown %+v", list)
+		}
+		m.hasLine(m.rollFile(limited, id)["叫应情况"], "南曹家务村", "移出预警")
+
+		warningAs[any](m, 200, post, desk, id+"/steps", api.WarningStep{Version: 2, Step: "end"})
 		time.Sleep(2 * time.Hour)
 		auditor = as(post, wu)
 		m.hasLine(m.rollFile(auditor, id)["叫应情况"], "李静：解除")

@@ -1,13 +1,14 @@
 // The flood night in a real county. The township's centre warns 辛屯村, which has a box, and 张永村, which has none.
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { violations } from './axe.js';
 import { connectLine } from './callers.js';
-import { agree, password } from './enrol.js';
+import { agree, choosePassword, password } from './enrol.js';
 import { front, raise } from './front.js';
 import { assertFrame } from './inview.js';
-import { inSmallCounty, narrow, onDuty } from './seats.js';
+import { inSmallCounty, narrow, onDuty, wide } from './seats.js';
 import { shot } from './shots.js';
 
 const order = '早上 6 点前，全村转移到安置点。不要走河堤。';
@@ -42,6 +43,15 @@ async function passOn(desk) {
   await button(form, '下一步').click();
   await form.getByText('要叫 2 个村的 2 个人').waitFor();
   await button(form, '发出预警').click();
+}
+
+/** Adds 400 villages without boxes. */
+async function importVillages(county) {
+  const rows = Array.from({ length: 400 }, (_, k) => [['韩村镇', '曹家务乡'][Math.floor(k / 200)], `新${k}村`, 116.4 + (k % 20) / 80, 39.2 + Math.floor(k / 20) / 100]);
+  const file = join(county.home, 'villages.csv');
+  await writeFile(file, ['乡镇,村名,经度,纬度', ...rows].join('\n'));
+  county.command(['login', `http://127.0.0.1:${county.base}`], `yu\n${password}\n`);
+  county.command(['stations', 'import', file, '--datum', 'wgs84']);
 }
 
 /** Two villagers ring, and the desk, which shows the roll, deals with both. end ends the warning. */
@@ -256,5 +266,99 @@ inSmallCounty((seats) => {
     await desk.keyboard.press('Enter');
     await desk.getByText('值守已中断').waitFor({ state: 'detached' });
     await desk.getByRole('region', { name: '警情队列' }).getByText('还没签收').waitFor({ state: 'detached' });
+  });
+});
+
+inSmallCounty((seats) => {
+  test('a township rings its amber villages, an order that runs out sounds, and an auditor reads who did what', { timeout: 600_000 }, async () => {
+    const { county } = seats;
+    const admin = await county.as();
+    await importVillages(county);
+    await admin.post('/v1/people', { name: '郭长顺', home: 'zhangyong', grants: [{ role: 'village_cadre' }], phone: '13900001002' });
+    const li = await county.as('disp-li');
+    const all = (await li.get('/v1/warnings/villages')).villages;
+    const zhangyong = all.find((v) => v.name === '张永村');
+    const area = (await admin.get('/v1/territory')).areas.find((a) => a.name === zhangyong.township).id;
+    await admin.post('/v1/people', { name: '曹主任', home: 'hancun-post', grants: [{ role: 'township_centre', area }] });
+    const township = await seats.page(wide);
+    await township.goto((await county.invitation('hancun-post', '曹主任')).link);
+    await choosePassword(township, 'cao');
+    await township.goto(county.at('hancun-post', '/dispatch'));
+    await onDuty(township);
+    const desk = await seats.desk('disp-zhao');
+
+    const inMinutes = (n) => Math.round(Date.now() / 1000) + 60 * n;
+    let terms = { hazard: 'flood', level: 'red', issuer: '县防指', advice: order, move: true, until: inMinutes(120), issued: inMinutes(-20), villages: all.map((v) => v.id) };
+    let warning = await li.post('/v1/warnings', { terms });
+    const path = `/v1/warnings/${warning.id}`;
+    const change = async (more) => (warning = await li.post(path, { version: warning.version, terms: (terms = { ...terms, ...more }) }));
+    const reach = (v) => li.post(`${path}/answers`, { version: warning.version, answer: 'reached', village: v.id });
+    const others = all.filter((v) => v !== zhangyong);
+    for (const v of [zhangyong, ...others.filter((_, k) => k % 40 === 0)]) await reach(v);
+    await change({ advice: '安置点进水，改到中学。' });
+    for (const v of others.filter((_, k) => k % 40 > 1)) await reach(v);
+
+    // The township's desk is asked for its silent villages, and sounds until it answers.
+    await sounds(township, 'unread');
+    await button(township.getByRole('alert'), '收到').click();
+    await button(township, /洪水红色预警.*答复了，但还没收到具体内容/).click();
+    const roll = township.getByRole('main', { name: '叫应名单' });
+    await button(roll, '再叫一遍').click();
+    await roll.getByText(/又叫了一遍/).waitFor();
+    assert.equal((await li.get('/v1/warnings')).warnings[0].version, warning.version);
+    assert.equal(await button(roll, /^更新或解除/).count(), 0);
+    await roll.getByRole('searchbox').fill('张永');
+    await roll.getByRole('listitem').filter({ hasText: /张永村.*还没收到具体内容.*郭长顺.*139 0000 1002/s }).waitFor();
+    await shot(township, 'amber-row');
+    await button(roll, /^张永村/).click();
+    await township.getByRole('dialog').getByText(/念给他听.*改到中学/).waitFor();
+    await shot(township, 'amber-village');
+    await button(township.getByRole('dialog'), '我打通了').click();
+    await township.getByRole('dialog', { name: /说收到了/ }).getByText(/念给他听.*改到中学/).waitFor();
+    await shot(township, 'amber-ask');
+    await button(township.getByRole('dialog'), '是，记下').click();
+    await roll.getByRole('list', { name: '已收到' }).getByText('张永村').waitFor();
+
+    // Both desks see that the order runs out. It sounds where it can be extended, through a reload, until it is acknowledged.
+    const tone = (page) => page.evaluate(() => document.documentElement.dataset.tone);
+    assert.notEqual(await tone(desk), 'unread');
+    await township.evaluate(() => delete document.documentElement.dataset.tone);
+    await change({ until: inMinutes(14) });
+    await township.getByText(/到期。本乡镇还有危险，请打给县里/).waitFor();
+    await sounds(desk, 'unread');
+    assert.notEqual(await tone(township), 'unread');
+    await desk.reload();
+    await onDuty(desk);
+    await sounds(desk, 'unread');
+    await shot(desk, 'expiring');
+    await button(desk, /洪水红色预警.*没叫应/).click();
+    await desk.getByText('谁发的、谁改的').click();
+    await desk.getByText(/李静：改为洪水红色预警“安置点进水/).waitFor();
+    for (const viewport of [{ width: 640, height: 720 }, wide.viewport]) {
+      await desk.setViewportSize(viewport);
+      await shot(desk, 'amber-400');
+    }
+    assert.deepEqual(await violations(desk), []);
+    await button(desk.getByRole('alert'), '知道了').click();
+    await desk.reload();
+    await onDuty(desk);
+    await button(desk, '导出名单').waitFor();
+    assert.notEqual(await tone(desk), 'unread');
+    await change({ until: inMinutes(15) });
+    await sounds(desk, 'unread');
+    await change({ until: inMinutes(120) });
+    await desk.getByText(/的转移命令/).waitFor({ state: 'detached' });
+
+    await (await county.as('township-qi')).post(`${path}/steps`, { step: 'end', version: warning.version });
+    const auditor = await seats.page(wide);
+    await county.enter(auditor, 'hancun-post', '/history', 'auditor-jin');
+    await button(auditor, '预警记录').click();
+    await button(auditor, /洪水红色预警已解除/).click();
+    await auditor.getByText(/齐主任：解除/).waitFor();
+    await auditor.getByText(/张永村 已收到 人工记的/).waitFor();
+    await shot(auditor, 'auditor');
+    assert.deepEqual(await violations(auditor), []);
+    const [file] = await Promise.all([auditor.waitForEvent('download'), button(auditor, '导出名单').click()]);
+    assert.ok((await readFile(await file.path())).includes('xl/worksheets/sheet3.xml'), 'it has a sheet for each of the two rounds');
   });
 });

@@ -56,7 +56,7 @@ function label(m: VillageMark, p: L.Point, palette: Palette, labels: Labels): vo
 
 function drawMark(c: CanvasRenderingContext2D, m: VillageMark, p: L.Point, palette: Palette): void {
   const r = radii[m.look];
-  const colours = { silent: palette.grades[1], help: palette.honey, lacking: palette.grades[2], calling: palette.text, answered: palette.fine, chosen: palette.act, free: palette.ink };
+  const colours = { silent: palette.grades[1], help: palette.honey, lacking: palette.honey, calling: palette.text, answered: palette.fine, chosen: palette.act, free: palette.ink };
   dot(c, p, r, colours[m.look]);
   if (m.look === 'lacking') c.fillRect(p.x - r, p.y - r, 2 * r, 2 * r);
   if (m.look === 'silent') dot(c, p, r - 3.5, palette.paper);

@@ -29,25 +29,20 @@ func (r *Room) Form(who alerts.Subject, id string) ([]sheet.Form, error) {
 		return nil, err
 	}
 	now, began, forms := r.rollOf(b), b.won[0], make([]sheet.Form, 1)
-	all, round := map[string]formVillage{}, map[string]formVillage{}
+	all, round := map[string]api.WarningRow{}, map[string]api.WarningRow{}
 	for k, e := range b.won {
 		then, next := now, e
 		if k+1 < len(b.won) {
 			then, next = r.rollBefore(now, b.won[k+1]), b.won[k+1]
 		}
-		for _, v := range shownTo(who, then.entries) {
-			round[v.id] = formVillage{WarningRow: r.row(then, v, nil)}
-		}
-		for _, v := range now.plan.onlyIn(who, setOf(e), setOf(next)) {
-			row := round[v.id].WarningRow
-			row.Numbers = r.shownNumbers(b, v.id) // a cut-off box may have given them since
-			round[v.id] = formVillage{row, clock(next.At) + "移出预警。"}
+		for _, v := range inAreaOf(who, then.entries) {
+			round[v.id] = r.row(then, v, nil)
 		}
 		if next == e || setOf(next).Asked != then.Asked || !sameWords(setOf(next).Terms, then.Terms) {
 			f := formOf(fmt.Sprintf("第%d轮", len(forms)), then.book, round, next == e && b.open(r.bell.Now()))
 			f.Subtitle += fmt.Sprintf("%s由%s于%s发出。%s", f.Name, r.nameOf(began.Actor), clock(began.At), f.Notes[0])
 			maps.Copy(all, round)
-			forms, round, began = append(forms, f), map[string]formVillage{}, next
+			forms, round, began = append(forms, f), map[string]api.WarningRow{}, next
 		}
 	}
 	forms[0] = formOf("叫应情况", b, all, b.open(r.bell.Now()))
@@ -58,13 +53,8 @@ func (r *Room) Form(who alerts.Subject, id string) ([]sheet.Form, error) {
 	return forms, nil
 }
 
-type formVillage struct {
-	api.WarningRow
-	remark string
-}
-
 // formOf returns one sheet: by township, and without telephone numbers.
-func formOf(name string, b *book, villages map[string]formVillage, open bool) sheet.Form {
+func formOf(name string, b *book, villages map[string]api.WarningRow, open bool) sheet.Form {
 	f := sheet.Form{
 		Title: title(b.Terms) + "叫应情况表", Landscape: true, Widths: []int{12, 16, 14, 10, 16, 18, 18, 9, 9, 9, 18, 30},
 		Subtitle: fmt.Sprintf("%s%s发布，", b.Terms.Issuer, clock(time.Unix(cmp.Or(b.Terms.Issued, b.issuedAt.Unix()), 0))),
@@ -73,20 +63,23 @@ func formOf(name string, b *book, villages map[string]formVillage, open bool) sh
 		}},
 		Notes: []string{"要求：" + b.Terms.Advice},
 	}
-	rows := slices.SortedFunc(maps.Values(villages), func(a, b formVillage) int {
-		return cmp.Or(cmp.Compare(a.Village.Township, b.Village.Township), cmp.Compare(a.Village.Name, b.Village.Name))
-	})
 	var t *api.WarningTotal
-	in, lacking := map[string]int{}, 0
-	for _, row := range rows {
-		if row.State == calling && (!open || row.remark != "") {
+	in, lacking, rows := map[string]int{}, 0, []api.WarningRow{}
+	for _, id := range slices.SortedFunc(maps.Keys(villages), func(a, b string) int {
+		return cmp.Or(cmp.Compare(villages[a].Village.Township, villages[b].Village.Township), cmp.Compare(villages[a].Village.Name, villages[b].Village.Name))
+	}) {
+		row, remark := villages[id], ""
+		if out := b.left[id]; out != nil {
+			remark = clock(out.At) + "移出预警。"
+		}
+		if row.State == calling && (!open || remark != "") {
 			row.State = calledToEnd
 		}
 		if row.LacksWords {
-			row.remark, lacking = row.remark+"答复了，但还没收到具体内容", lacking+1
+			remark, lacking = remark+"答复了，但还没收到具体内容", lacking+1
 		}
 		in[row.State]++
-		f.Rows, t = append(f.Rows, append(formRow(row.WarningRow), row.remark)), addUp(t, row.Numbers)
+		f.Rows, rows, t = append(f.Rows, append(formRow(row), remark)), append(rows, row), addUp(t, row.Numbers)
 	}
 	f.Total = make([]any, len(f.Headers))
 	f.Total[0], f.Total[1], f.Total[2], f.Total[11] = "合计", fmt.Sprintf("%d 个村", len(rows)), fmt.Sprintf("已叫应 %d 个", in[answered]), fmt.Sprintf("其中 %d 个还没收到具体内容", lacking)
@@ -100,7 +93,7 @@ func formOf(name string, b *book, villages map[string]formVillage, open bool) sh
 }
 
 // subtotals returns a line for each township of the sorted rows. As rows of the table they would spoil its sums and filters.
-func subtotals(rows []formVillage) (lines []string) {
+func subtotals(rows []api.WarningRow) (lines []string) {
 	for len(rows) > 0 {
 		township, villages, woken := rows[0].Village.Township, 0, 0
 		var t *api.WarningTotal

@@ -8,7 +8,8 @@ import (
 	"hivemesh/node/internal/notify/phrases"
 )
 
-// rollBefore returns the roll as it stood before a version. An answer to the earlier words is on it, however late a cut-off box took it.
+// rollBefore returns the roll as it stood before a version. However late a cut-off box took them, it has the answers to the earlier
+// words, and the numbers of a village that this version took out.
 func (r *Room) rollBefore(now roll, next *alerts.Event) roll {
 	follows := func(e *alerts.Event) bool {
 		if set := setOf(e); set != nil {
@@ -17,7 +18,8 @@ func (r *Room) rollBefore(now roll, next *alerts.Event) roll {
 		if a, ok := e.Body.(*alerts.WarningAnswered); ok && a.Answer != sentToDoor && a.Version < setOf(next).Asked {
 			return now.isVoid(e)
 		}
-		return now.isVoid(e) || e.At.After(next.At)
+		n, counts := e.Body.(*alerts.WarningCounted)
+		return now.isVoid(e) || e.At.After(next.At) && !(counts && now.left[n.Village] == next)
 	}
 	recorded := slices.DeleteFunc(slices.Clone(now.events.recorded), func(l *alerts.Line) bool { return follows(&l.Event) })
 	return newRoll(fold(&events{recorded, slices.DeleteFunc(slices.Clone(now.events.pending), follows)}, r.mayTry), now.plan)
@@ -30,7 +32,7 @@ func (p *plan) onlyIn(who alerts.Subject, a, b *alerts.WarningSet) (out []entry)
 			out = append(out, entry{village: p.village(id), id: id})
 		}
 	}
-	return shownTo(who, out)
+	return inAreaOf(who, out)
 }
 
 // changes says who sent, changed and ended a warning, and when.

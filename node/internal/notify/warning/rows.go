@@ -14,10 +14,6 @@ func audits(who alerts.Subject) bool {
 	return who.Kind.Trusted() && who.Has(alerts.Auditor) && !atDesk(who)
 }
 
-func shownTo(who alerts.Subject, entries []entry) []entry {
-	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.inAreaOf(who) && !(audits(who) && audits(who.Within(e.place))) })
-}
-
 // Roll returns the villages of a desk's or an auditor's area.
 func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err error) {
 	if !atDesk(who) && !audits(who) {
@@ -30,8 +26,8 @@ func (r *Room) Roll(who alerts.Subject, id string) (out api.WarningRoll, err err
 	r.nameReplies()
 	one := r.rollOf(b)
 	out.Warning, _ = r.view(who, one)
-	entries := shownTo(who, one.entries)
-	if len(entries) > 0 {
+	entries := inAreaOf(who, one.entries)
+	if out.Warning.Tally != nil {
 		out.Changes = r.changes(who, one)
 	}
 	slices.SortStableFunc(entries, func(a, b entry) int {
@@ -86,7 +82,7 @@ func (r *Room) row(one roll, e entry, alive map[alerts.StationID]bool) api.Warni
 func (r roll) shownPerson(p *person, village string) api.WarningPerson {
 	h := r.history(p.id, r.wayFor(p.id))
 	out := api.WarningPerson{Name: p.name, Phone: p.number, Role: p.role, Answer: r.answerOf(p.id, village), Tries: h.made}
-	if h.last.number > 0 {
+	if h.last.number > 0 && h.last.result != again {
 		out.Last, out.LastAt = cmp.Or(string(h.last.result), "begun"), h.last.at
 	}
 	uncalled := r.wayFor(p.id) == api.ByCall && (h.last.number == 0 || h.last.result == noWay)

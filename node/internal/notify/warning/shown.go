@@ -45,20 +45,33 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		ChangedAt: one.changedAt, Provisional: one.pending[one.Version] != nil,
 	}
 	v.Terms.Villages = nil
-	if own := inAreaOf(who, entries); len(own) > 0 {
+	if own := inAreaOf(who, entries); len(own) > 0 && audits(who) {
+		v.Tally = tally(own)
+	} else if len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
 		v.Conflict, v.Voice = r.shownConflict(one, own), one.Voice
 		for _, e := range own {
 			v.Unread += len(r.unread(one.book, one.replies[e.id]))
 		}
-	} else if seen := shownTo(who, entries); len(seen) > 0 {
-		v.Tally = tally(seen)
 	}
 	if d, called := one.dutyOf(who.Person); called {
 		v.Mine = r.shownDuty(one, d)
 	}
 	home := cmp.Or(one.plan.around[r.bell.County.CurrentHome(who.Home)], one.plan.around[who.Station])
-	return v, v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home })
+	if v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home }) {
+		return v, true
+	}
+	if gone := inAreaOf(who, one.out); len(gone) > 0 { // the file still has them
+		v.Tally, v.State, v.ChangedAt = tally(nil), "ended", one.left[gone[0].id].At
+		return v, true
+	}
+	for _, e := range one.justOut(now) {
+		if e.village == home || has(e.people, who.Person) {
+			v.State, v.ChangedAt = "ended", one.left[e.id].At
+			return v, true
+		}
+	}
+	return v, false
 }
 
 func (r *Room) shownConflict(one roll, own []entry) *api.WarningConflict {
@@ -82,10 +95,10 @@ func (r *Room) shownConflict(one roll, own []entry) *api.WarningConflict {
 }
 
 func inAreaOf(who alerts.Subject, entries []entry) []entry {
-	if !atDesk(who) {
+	if !atDesk(who) && !audits(who) {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.inAreaOf(who) })
+	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.inAreaOf(who) && (atDesk(who) || !audits(who.Within(e.place))) })
 }
 
 func tally(entries []entry) *api.WarningTally {
@@ -106,7 +119,7 @@ func tally(entries []entry) *api.WarningTally {
 }
 
 func (r *Room) shownDuty(one roll, d duty) *api.WarningDuty {
-	out := &api.WarningDuty{Answer: d.answer, Silent: names(d.silent)}
+	out := &api.WarningDuty{Answer: d.answer, LacksWords: d.lacksWords && d.answer == gotIt, Silent: names(d.silent)}
 	if r.cfg.DutyNumber != "" && len(d.own) > 0 { // a box holds the numbers of its own people only
 		out.Township = &api.WarningPerson{Name: "派出所值班室", Phone: r.cfg.DutyNumber, Role: alerts.Dispatcher}
 	}

@@ -7164,6 +7164,9 @@ export interface PhraseView {
     | 'warning_keys'
     | 'warning_move'
     | 'warning_silent'
+    | 'warning_changed'
+    | 'warning_over'
+    | 'warning_holds'
     | 'warning_noted'
     | 'warning_red'
     | 'warning_orange'
@@ -7179,6 +7182,14 @@ export interface PhraseView {
     | 'warning_cold'
     | 'warning_heat'
     | 'warning_forest_fire'
+    | 'warning_sandstorm'
+    | 'warning_drought'
+    | 'warning_lightning'
+    | 'warning_hail'
+    | 'warning_frost'
+    | 'warning_fog'
+    | 'warning_haze'
+    | 'warning_road_ice'
     | 'warning_other';
 }
 export interface PlaceStationRequest {
@@ -8661,7 +8672,15 @@ export interface WarningTerms {
     | 'cold'
     | 'heat'
     | 'forest_fire'
-    | 'other';
+    | 'other'
+    | 'sandstorm'
+    | 'drought'
+    | 'lightning'
+    | 'hail'
+    | 'frost'
+    | 'fog'
+    | 'haze'
+    | 'road_ice';
   /**
    * Unix time in seconds at which the authority issued it; absent: when it was passed on
    */
@@ -8742,7 +8761,7 @@ export interface WarningDuty {
 export interface WarningPerson {
   answer?: 'got_it' | 'away';
   /**
-   * how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
+   * how the latest try went. heard: the recording played to its end, and he pressed nothing. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
    */
   last?:
     | 'begun'
@@ -8755,7 +8774,8 @@ export interface WarningPerson {
     | 'put_off'
     | 'no_way'
     | 'resting'
-    | 'texted';
+    | 'texted'
+    | 'heard';
   last_at?: string;
   name: string;
   phone?: string;
@@ -8774,6 +8794,10 @@ export interface WarningForecast {
    */
   asks_again?: boolean;
   lacks?: Text;
+  /**
+   * of a new warning: open ones that it may double. A drill is never like a real one
+   */
+  like?: WarningLike[];
   /**
    * SIP lines that work now
    */
@@ -8807,6 +8831,13 @@ export interface WarningForecast {
    */
   way: 'page' | 'sms' | 'call';
 }
+export interface WarningLike {
+  id: string;
+  /**
+   * all of its villages in the desk's area
+   */
+  villages: string[];
+}
 export interface WarningVillage {
   id: string;
   name: string;
@@ -8835,7 +8866,7 @@ export interface WarningList {
    */
   plain?: boolean;
   /**
-   * open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
+   * open ones first: real before drill, then those to move, then by level. A desk or auditor gets all that are kept and touch its area; others get those for their villages, until an hour after the end
    */
   warnings: WarningView[];
 }
@@ -8938,6 +8969,10 @@ export interface WarningReplyStep {
   step: 'read' | 'raise';
 }
 export interface WarningRoll {
+  /**
+   * who sent, changed and ended it and when, the oldest first
+   */
+  changes?: Text[];
   /**
    * those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed
    */

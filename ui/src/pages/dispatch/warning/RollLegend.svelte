@@ -7,7 +7,7 @@
 
 <ul class="quiet">
   {#each ['silent', 'lacking', 'calling', 'help', 'answered', 'cut_off'] as const as look (look)}
-    <li><span class={look} aria-hidden="true">{look === 'cut_off' ? '×' : ''}</span>{say(`roll.legend.${look}`)}</li>
+    <li><span class={look} style:border-radius={look === 'lacking' ? 0 : undefined} aria-hidden="true">{look === 'cut_off' ? '×' : ''}</span>{say(`roll.legend.${look}`)}</li>
   {/each}
   {#if unplaced}<li>{say('roll.unplaced', { n: unplaced })}</li>{/if}
 </ul>
@@ -44,10 +44,7 @@
   .calling {
     border: 1.5px solid var(--ink);
   }
-  .lacking {
-    border-radius: 0;
-    background: var(--g2);
-  }
+  .lacking,
   .help {
     background: var(--honey);
   }

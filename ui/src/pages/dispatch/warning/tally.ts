@@ -9,7 +9,7 @@ export function tallyWords(w: WarningView): string {
   const lacking = w.tally?.lacks_words ?? 0;
   const n = notGreen(w) - lacking;
   const parts = [n && say(w.state === 'open' ? 'roll.unanswered' : 'roll.unanswered.over', { n }), lacking && say('roll.lacking', { n: lacking })];
-  return parts.filter(Boolean).join(' · ') || say('roll.all_answered', { n: w.tally?.villages ?? 0 });
+  return parts.filter(Boolean).join(' · ') || (w.tally?.villages ? say('roll.all_answered', { n: w.tally.villages }) : overWords(w));
 }
 
 /** When a warning was ended or has expired; empty while it is open. */
