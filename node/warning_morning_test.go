@@ -153,7 +153,7 @@ func TestAnAuditorReadsTheRollsOfHisAreaAndChangesNothing(t *testing.T) {
 			}
 		}
 		warningAs[any](m, 200, post, desk, id, less)
-		if list := warningAs[api.WarningList](m, 200, post, limited, "", nil).Warnings; len(list) != 1 || list[0].Tally == nil || list[0].State != "ended" {
+		if list := warningAs[api.WarningList](m, 200, post, limited, "", nil).Warnings; len(list) != 1 || list[0].Tally == nil {
 			t.Errorf("he is shown %+v", list)
 		}
 		m.hasLine(m.rollFile(limited, id)["叫应情况"], "南曹家务村", "移出预警")

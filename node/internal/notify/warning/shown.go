@@ -58,15 +58,16 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		v.Mine = r.shownDuty(one, d)
 	}
 	home := cmp.Or(one.plan.around[r.bell.County.CurrentHome(who.Home)], one.plan.around[who.Station])
-	if v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home }) {
+	concerns = v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home })
+	gone := inAreaOf(who, one.out)
+	if len(gone) > 0 { // the file still has them
+		v.Tally = cmp.Or(v.Tally, tally(nil))
+	}
+	if concerns {
 		return v, true
 	}
-	if gone := inAreaOf(who, one.out); len(gone) > 0 { // the file still has them
-		v.Tally, v.State, v.ChangedAt = tally(nil), "ended", one.left[gone[0].id].At
-		return v, true
-	}
-	for _, e := range one.justOut(now) {
-		if e.village == home || has(e.people, who.Person) {
+	for _, e := range slices.Concat(gone, one.justOut(now)) {
+		if e.village == home || has(e.people, who.Person) || len(gone) > 0 {
 			v.State, v.ChangedAt = "ended", one.left[e.id].At
 			return v, true
 		}

@@ -29,3 +29,10 @@ test('a row says the most telling thing that happened', () => {
   expect(silent(cadre({ answer: 'away' }), cadre({ name: '孙玉兰', last: 'no_key' }))).toBe('孙玉兰：接了，没按“收到”');
   expect(happened(row('a', 'answered', { sent_to_door: at, answer: { by: '白雪', way: 'desk', at } }))).toMatch(/^人工记的：白雪/);
 });
+
+test('a village that lacks the words is rung after the silent ones, and is never folded away', () => {
+  const amber = row('a', 'answered', { lacks_words: true, sent_to_door: at });
+  const lists = listsOf([row('b', 'nobody'), row('c', 'calling'), amber]);
+  expect([lists.silent.map((r) => r.village.id), lists.rest]).toEqual([['b', 'a'], []]);
+  expect([nextByHand(amber), marksOf([amber])[0]?.look]).toEqual(['rang', 'lacking']);
+});
