@@ -18,6 +18,7 @@ const largeText = { width: 277, height: 492 };
 const button = (within, name) => within.getByRole('button', { name, exact: typeof name === 'string' });
 const ringing = (phone) => phone.getByRole('alertdialog', { name: '洪水红色预警' });
 const sounds = (page, tone) => page.waitForFunction((t) => document.documentElement.dataset.tone === t, tone);
+const tone = (page) => page.evaluate(() => document.documentElement.dataset.tone);
 const field = (phone, name) => phone.getByRole('textbox', { name: new RegExp(`^${name}`) });
 
 /** Checks a phone's screen in large text and at the usual size. */
@@ -43,6 +44,14 @@ async function passOn(desk) {
   await button(form, '下一步').click();
   await form.getByText('要叫 2 个村的 2 个人').waitFor();
   await button(form, '发出预警').click();
+}
+
+/** A desk is asked for its township's silent villages, and sounds until it answers. */
+async function answerForTownship(desk) {
+  await sounds(desk, 'unread');
+  await button(desk.getByRole('alert'), '收到').click();
+  await desk.getByText('您的乡镇有村没叫应').waitFor({ state: 'detached' });
+  await desk.evaluate(() => delete document.documentElement.dataset.tone);
 }
 
 /** Adds 400 villages without boxes. */
@@ -233,7 +242,8 @@ inSmallCounty((seats) => {
     const until = Math.round((Date.now() + week) / 1000) + 7200;
     const sent = await qi.post('/v1/warnings', { terms: { hazard: 'flood', level: 'red', issuer: '县防指', advice: order, move: true, until, villages } });
     await button(kiosk, /洪水红色预警(?!已解除)/).waitFor();
-    for (const page of [desk, kiosk]) await sounds(page, 'announced');
+    await sounds(kiosk, 'announced');
+    await answerForTownship(desk);
     await sounds(tian, 'first');
     await button(ringing(tian), '收到').click();
     await button(desk, /洪水红色预警.*没叫应/).click();
@@ -278,7 +288,7 @@ inSmallCounty((seats) => {
     const li = await county.as('disp-li');
     const all = (await li.get('/v1/warnings/villages')).villages;
     const zhangyong = all.find((v) => v.name === '张永村');
-    const area = (await admin.get('/v1/territory')).areas.find((a) => a.name === zhangyong.township).id;
+    const area = (await admin.get('/v1/grids')).townships.find((a) => a.name.zh === zhangyong.township).id;
     await admin.post('/v1/people', { name: '曹主任', home: 'hancun-post', grants: [{ role: 'township_centre', area }] });
     const township = await seats.page(wide);
     await township.goto((await county.invitation('hancun-post', '曹主任')).link);
@@ -298,10 +308,8 @@ inSmallCounty((seats) => {
     await change({ advice: '安置点进水，改到中学。' });
     for (const v of others.filter((_, k) => k % 40 > 1)) await reach(v);
 
-    // The township's desk is asked for its silent villages, and sounds until it answers.
-    await sounds(township, 'unread');
-    await button(township.getByRole('alert'), '收到').click();
-    await button(township, /洪水红色预警.*答复了，但还没收到具体内容/).click();
+    for (const page of [township, desk]) await answerForTownship(page);
+    await button(township, /洪水红色预警.*个村还没收到具体内容/).click();
     const roll = township.getByRole('main', { name: '叫应名单' });
     await button(roll, '再叫一遍').click();
     await roll.getByText(/又叫了一遍/).waitFor();
@@ -320,9 +328,6 @@ inSmallCounty((seats) => {
     await roll.getByRole('list', { name: '已收到' }).getByText('张永村').waitFor();
 
     // Both desks see that the order runs out. It sounds where it can be extended, through a reload, until it is acknowledged.
-    const tone = (page) => page.evaluate(() => document.documentElement.dataset.tone);
-    assert.notEqual(await tone(desk), 'unread');
-    await township.evaluate(() => delete document.documentElement.dataset.tone);
     await change({ until: inMinutes(14) });
     await township.getByText(/到期。本乡镇还有危险，请打给县里/).waitFor();
     await sounds(desk, 'unread');

@@ -16,7 +16,7 @@ export const zhRoll = {
   'roll.own.expires': '{title}的转移命令 {time} 到期。还有危险，请在名单的“更新或解除”里延长；没有了，请解除。',
   'roll.own.expires.county': '{title}的转移命令 {time} 到期。本乡镇还有危险，请打给县里的值班台延长。',
   'roll.own.expired': '{title}的转移命令已在 {time} 到期，没有人解除。还有危险，请重新转发。',
-  'roll.lacking': '{n} 个村答复了，但还没收到具体内容',
+  'roll.lacking': '{n} 个村还没收到具体内容',
   'roll.read_out': '请把这段话念给他听：“{title}。{advice}”',
   'roll.changes': '谁发的、谁改的',
   'roll.unanswered': '还有 {n} 个村没叫应',

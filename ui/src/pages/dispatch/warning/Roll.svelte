@@ -128,7 +128,7 @@
   </div>
   <div class="right">
     <div class="count">
-      <h2 class:lacks={rows.some(isSilent)} aria-live="polite">{tallyWords(warning)}</h2>
+      <h2 class:lacks={rows.some(isSilent)} aria-live="polite">{tallyWords(warning, '\n')}</h2>
       <p class="quiet">{notGreen(warning) ? say('roll.answered', { n: (warning.tally?.villages ?? 0) - notGreen(warning) }) : ''} <span role="status">{calledAgain}</span></p>
       <button type="button" class="plain" disabled={busy} onclick={() => attempt(save)}>{say('roll.save')}</button>
       {#if isOpen && (warning.may_change ?? !warnings.plain) && notGreen(warning)}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('roll.call_again')}</button>{/if}
@@ -208,6 +208,7 @@
   h2 {
     font-size: 24px;
     line-height: 1.2;
+    white-space: pre-line;
   }
   h2:lang(en) {
     font-size: 19px;
@@ -217,6 +218,7 @@
   }
   .count p {
     flex: 1;
+    min-width: 7em;
     font-size: 14px;
     line-height: 1.25;
   }
@@ -238,9 +240,6 @@
     }
     .count {
       flex-wrap: wrap;
-    }
-    .count p {
-      min-width: 7em;
     }
   }
 </style>

@@ -10,7 +10,7 @@
   const { warning: w, changes, ready, change, end }: { warning: WarningView; changes: WarningRoll['changes']; ready: boolean; change: () => void; end: () => void } = $props();
 
   const facts = $derived([
-    say('roll.issued', { issuer: `${w.terms.issuer} ${w.terms.issued ? minuteWords(w.terms.issued * 1000) : ''}`.trim(), time: minuteWords(w.issued_at) }),
+    say('roll.issued', { issuer: w.terms.issuer, time: minuteWords(w.issued_at) }),
     say('roll.area', { townships: w.tally?.townships ?? 0, n: w.tally?.villages ?? 0 }),
     ...(w.state === 'open' ? [say('roll.until', { time: minuteWords(w.terms.until * 1000) })] : []),
   ]);

@@ -5,11 +5,11 @@ import { say } from '../../../words/words.svelte';
 /** How many villages of this desk's area have not answered, or lack the words. */
 export const notGreen = ({ tally }: WarningView): number => (tally ? tally.villages - tally.answered + (tally.lacks_words ?? 0) : 0);
 
-export function tallyWords(w: WarningView): string {
+export function tallyWords(w: WarningView, between = ' · '): string {
   const lacking = w.tally?.lacks_words ?? 0;
   const n = notGreen(w) - lacking;
   const parts = [n && say(w.state === 'open' ? 'roll.unanswered' : 'roll.unanswered.over', { n }), lacking && say('roll.lacking', { n: lacking })];
-  return parts.filter(Boolean).join(' · ') || (w.tally?.villages ? say('roll.all_answered', { n: w.tally.villages }) : overWords(w));
+  return parts.filter(Boolean).join(between) || (w.tally?.villages ? say('roll.all_answered', { n: w.tally.villages }) : overWords(w));
 }
 
 /** When a warning was ended or has expired; empty while it is open. */
