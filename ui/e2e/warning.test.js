@@ -242,8 +242,7 @@ inSmallCounty((seats) => {
     const until = Math.round((Date.now() + week) / 1000) + 7200;
     const sent = await qi.post('/v1/warnings', { terms: { hazard: 'flood', level: 'red', issuer: '县防指', advice: order, move: true, until, villages } });
     await button(kiosk, /洪水红色预警(?!已解除)/).waitFor();
-    await sounds(kiosk, 'announced');
-    await answerForTownship(desk);
+    for (const page of [desk, kiosk]) await sounds(page, 'announced');
     await sounds(tian, 'first');
     await button(ringing(tian), '收到').click();
     await button(desk, /洪水红色预警.*没叫应/).click();
