@@ -76,7 +76,8 @@ func group(d *alerts.Directory, pending map[alerts.Hash]alerts.Event) map[string
 // book is the fold of one warning's events. Their order does not matter.
 type book struct {
 	versions
-	from mark
+	from   mark
+	events *events
 
 	said     map[answerKey]said
 	lastSaid map[alerts.PersonID]time.Time
@@ -120,7 +121,7 @@ func fold(ev *events, mayTry func(alerts.StationID, alerts.PersonID) bool) *book
 	b := &book{
 		from: ev.mark(), said: map[answerKey]said{}, byHand: map[string]said{}, doors: map[string]time.Time{}, numbers: map[string]counted{},
 		tries: map[tryKey][]try{}, tried: map[tryKey]bool{}, contacts: map[alerts.PersonID]contact{}, spent: map[sender]int{},
-		upTo: map[markKey]int{}, handed: map[string]uint64{},
+		events: ev, upTo: map[markKey]int{}, handed: map[string]uint64{},
 		facts: map[alerts.PersonID]int{}, lastSaid: map[alerts.PersonID]time.Time{}, answers: map[alerts.PersonID]int{},
 		misled: map[string]bool{}, replies: map[string][]*alerts.Event{}, read: map[replyKey]bool{}, versions: foldVersions(ev),
 	}

@@ -16,7 +16,7 @@ func (r *Room) List(who alerts.Subject) api.WarningList {
 		out.Older = r.bell.County.OlderStations(alerts.FormatWarnings)
 	}
 	books := r.current()
-	if out.MaySend {
+	if out.MaySend || audits(who) {
 		out.Plain = r.plain()
 		books = r.all()
 	}
@@ -45,7 +45,9 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		ChangedAt: one.changedAt, Provisional: one.pending[one.Version] != nil,
 	}
 	v.Terms.Villages = nil
-	if own := inAreaOf(who, entries); len(own) > 0 {
+	if own := inAreaOf(who, entries); len(own) > 0 && audits(who) {
+		v.Tally = tally(own)
+	} else if len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
 		v.Conflict, v.Voice = r.shownConflict(one, own), one.Voice
 		for _, e := range own {
@@ -56,11 +58,16 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		v.Mine = r.shownDuty(one, d)
 	}
 	home := cmp.Or(one.plan.around[r.bell.County.CurrentHome(who.Home)], one.plan.around[who.Station])
-	if v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home }) {
+	concerns = v.Tally != nil || v.Mine != nil || slices.ContainsFunc(entries, func(e entry) bool { return e.village == home })
+	gone := inAreaOf(who, one.out)
+	if len(gone) > 0 { // the file still has them
+		v.Tally = cmp.Or(v.Tally, tally(nil))
+	}
+	if concerns {
 		return v, true
 	}
-	for _, e := range one.justOut(now) {
-		if e.village == home || has(e.people, who.Person) || e.inAreaOf(who) {
+	for _, e := range slices.Concat(gone, one.justOut(now)) {
+		if e.village == home || has(e.people, who.Person) || len(gone) > 0 {
 			v.State, v.ChangedAt = "ended", one.left[e.id].At
 			return v, true
 		}
@@ -89,10 +96,10 @@ func (r *Room) shownConflict(one roll, own []entry) *api.WarningConflict {
 }
 
 func inAreaOf(who alerts.Subject, entries []entry) []entry {
-	if !atDesk(who) {
+	if !atDesk(who) && !audits(who) {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.inAreaOf(who) })
+	return slices.DeleteFunc(slices.Clone(entries), func(e entry) bool { return !e.inAreaOf(who) && (atDesk(who) || !audits(who.Within(e.place))) })
 }
 
 func tally(entries []entry) *api.WarningTally {
@@ -145,5 +152,5 @@ func (r *Room) nameOf(id alerts.PersonID) string {
 	if p, ok := r.bell.People.Person(id); ok {
 		return cmp.Or(c.Name, p.Name)
 	}
-	return cmp.Or(c.Name, "已离开的人员")
+	return cmp.Or(c.Name, "已离开的人员 "+string(id)) // the name is erased, and the audit has the id
 }

@@ -22,6 +22,7 @@ type versions struct {
 	changedAt          time.Time
 	rang               bool // a version was texted or called
 
+	won      []*alerts.Event // the versions that stood, in order
 	stood    map[uint64]*alerts.WarningSet
 	pending  map[uint64][]alerts.Hash // by version: the Prev of what is built on it
 	lost     map[alerts.Hash]*alerts.WarningSet
@@ -109,7 +110,7 @@ func (v *versions) win(e *alerts.Event) {
 		}
 	}
 	v.rang = v.rang || wayOf(set.Terms) != byPage
-	v.WarningSet, v.event, v.stood[set.Version] = set, e, set
+	v.WarningSet, v.event, v.stood[set.Version], v.won = set, e, set, append(v.won, e)
 }
 
 func (v *versions) lose(e *alerts.Event) {

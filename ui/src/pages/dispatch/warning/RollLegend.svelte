@@ -6,8 +6,8 @@
 </script>
 
 <ul class="quiet">
-  {#each ['silent', 'calling', 'help', 'answered', 'cut_off'] as const as look (look)}
-    <li><span class={look} aria-hidden="true">{look === 'cut_off' ? '×' : ''}</span>{say(`roll.legend.${look}`)}</li>
+  {#each ['silent', 'lacking', 'calling', 'help', 'answered', 'cut_off'] as const as look (look)}
+    <li><span class={look} style:border-radius={look === 'lacking' ? 0 : undefined} aria-hidden="true">{look === 'cut_off' ? '×' : ''}</span>{say(`roll.legend.${look}`)}</li>
   {/each}
   {#if unplaced}<li>{say('roll.unplaced', { n: unplaced })}</li>{/if}
 </ul>
@@ -44,6 +44,7 @@
   .calling {
     border: 1.5px solid var(--ink);
   }
+  .lacking,
   .help {
     background: var(--honey);
   }
