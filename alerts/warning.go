@@ -18,6 +18,8 @@ const (
 	MaxWarningAdvice = maxLine
 	// MaxWarningTries is how many tries one WarningTried lists.
 	MaxWarningTries = 100
+	// MaxWarningVoice is how many seconds a warning's recording may last: each call holds a line for that long.
+	MaxWarningVoice = 30
 	// WarningKeptFor is how long the directory keeps a warning that is over. The record keeps its events.
 	WarningKeptFor = 30 * 24 * time.Hour
 
@@ -126,6 +128,7 @@ func (*WarningSet) owner() StationID   { return "" }
 func (b *WarningSet) check(p *problems) {
 	p.warning(b.Warning)
 	p.bad(b.Asked == 0 || b.Asked > b.Round || b.Round > b.Version, "want 0 < asked <= round <= version")
+	p.bad(b.Voice.SHA256.IsZero() != (b.Voice.Seconds == 0) || uint(b.Voice.Seconds) > MaxWarningVoice, "voice: want a hash and 1 to %d seconds", MaxWarningVoice)
 	b.Terms.check(p)
 	p.villages(b.Removed)
 }

@@ -151,7 +151,7 @@ func (n *Node) newBells(env Environment) {
 	line := lifeline.New(b, n.intake, n.monitor)
 	n.warnings = warning.New(warning.Config{
 		Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, DutyNumber: n.cfg.Notifiers.DutyNumber, LineLacks: n.phrases.LacksForWarning, Log: n.log,
-		Texts: n.attachments, RaiseCall: line.RaiseCall,
+		Texts: n.attachments, RaiseCall: line.RaiseCall, Loudspeaker: len(n.cfg.Notifiers.Loudspeaker) > 0,
 	})
 	n.pusher = push.New(push.Config{
 		Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,

@@ -88,6 +88,8 @@ func (n *Node) onPending(e alerts.Event, c pending.Change) {
 		n.people.DirectoryChanged() // a revocation counts before it is recorded
 	}
 	switch {
+	case e.Kind == alerts.KindWarningSet:
+		n.attachments.CheckVoices() // before the next tick, which may have to play it
 	case alerts.InDirectory(e.Kind):
 	case c == pending.Flashed && e.Priority() == alerts.PriorityAlarm:
 		n.view.ShowAlarm(e.Cell, e.Incident)

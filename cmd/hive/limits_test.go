@@ -233,6 +233,7 @@ var limitSources = map[string]string{
 	"villages of one warning":                                    "alerts MaxWarningVillages",
 	"the issuer of a warning, and what to do":                    "alerts maxIssuer maxLine",
 	"a warning's time of issue":                                  "node/internal/notify/warning maxDuration maxIssuedAhead",
+	"a warning's recording":                                      "alerts MaxWarningVoice",
 	"the time until a warning expires":                           "node/internal/notify/warning maxDuration",
 	"each of a village's three numbers":                          "alerts maxHeadCount",
 	"answers and numbers of one person for one warning":          "node/internal/notify/warning maxChanges",

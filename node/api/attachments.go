@@ -49,7 +49,7 @@ type ErasuresResponse struct {
 // EraseRequest is the body of POST /v1/erasures.
 type EraseRequest struct {
 	ID       string            `json:"id,omitempty" maxLength:"64" doc:"yours, so that trying again makes no second order"`
-	Incident alerts.IncidentID `json:"incident" maxLength:"64" doc:"its id, or the number on its receipt, also if you may not see it"`
+	Incident alerts.IncidentID `json:"incident" maxLength:"64" doc:"its id, or the number on its receipt, also if you may not see it; or the id of a warning, for its recordings"`
 	Raised   string            `json:"raised,omitempty" maxLength:"40" doc:"with a number: the day (2026-03-01) or time (2026-03-01 14:05) of the report, county time. If several incidents have the number, the problem number_shared lists theirs in known"`
 	Reason   string            `json:"reason" minLength:"1" maxLength:"200" doc:"recorded for good: name nobody in it"`
 }

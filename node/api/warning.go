@@ -12,6 +12,7 @@ type WarningList struct {
 	MaySend  bool               `json:"may_send,omitempty" doc:"the asker is at a desk that may pass warnings on"`
 	Older    []alerts.StationID `json:"older,omitempty" doc:"for desks and admins: stations whose release is too old. No new warning can be sent while there are any"`
 	Plain    bool               `json:"plain,omitempty" doc:"for desks: a station is below format 16. Until then a warning has no recording, no village can be taken out, and only a desk that may change a warning can call again"`
+	Recorded map[string]string  `json:"recorded,omitempty" doc:"for admins: when each warning that has a recording was sent, and what it says, by the id that POST /v1/erasures takes"`
 }
 
 // WarningView is a warning as one person sees it.
@@ -171,7 +172,7 @@ type WarningDraft struct {
 	Terms    alerts.WarningTerms `json:"terms" doc:"a change keeps whether it is a drill, and issued if that is absent; its villages are added to those that are warned, unless remove names them. While the list says plain, issued is dropped, and a hazard that is listed after other goes out as other, with its name before the advice"`
 	Remove   []string            `json:"remove,omitempty" doc:"of a change: villages to take out. They are told so, and what still holds"`
 	First    []string            `json:"first,omitempty" doc:"villages that are called and texted before the others"`
-	Voice    alerts.Hash         `json:"voice,omitzero" doc:"the recording of these words. Absent in a change: the warning keeps its own, unless the words are new"`
+	Voice    alerts.Hash         `json:"voice,omitzero" doc:"the recording of these words: a WAV of at most 30 seconds, sent to POST /v1/media at this station. One that is not here, or was made for other words, is left out: see voice in the answer. Absent in a change: the warning keeps its own, unless the words are new"`
 	AskAgain bool                `json:"ask_again,omitempty" doc:"of a change: every village answers anew. Another hazard, a higher level and a new order to move always ask that"`
 }
 

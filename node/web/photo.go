@@ -39,7 +39,7 @@ const photoDoc = "The body is a photo, as JPEG or PNG of at most 8 MiB and 25 me
 	"SHA-256. Name that in an event (photo or voice of a clue or note, evidence) within a day, or it is deleted. Whoever may see the event may " +
 	"get it."
 
-const showPhotoDoc = "A JPEG or WAV, for everybody who may see an event or clue card that names it. 503 with Retry-After: it exists, but " +
+const showPhotoDoc = "A JPEG or WAV, for everybody who may see an event or clue card that names it; a warning's recording is for its desks. 503 with Retry-After: it exists, but " +
 	"no reachable station has it now. 409 photo_at_post: this station may not hold it; police posts and centres do. " +
 	"410 photo_lost: neither the station that took it nor any post or centre has it."
 
@@ -49,10 +49,11 @@ type photoServer struct {
 	incidents Incidents
 	photos    Photos
 	attempts  *attemptLimits
+	warnings  warnings // may be nil
 }
 
 func newPhotoServer(p *parts) *photoServer {
-	return &photoServer{county: p.county, incidents: p.incidents, photos: p.photos, attempts: p.attempts}
+	return &photoServer{county: p.county, incidents: p.incidents, photos: p.photos, attempts: p.attempts, warnings: p.warnings}
 }
 
 func (s *photoServer) routes(r *router) {
@@ -115,6 +116,10 @@ func (s *photoServer) showPhoto(ctx context.Context, c *call, in *showPhotoInput
 	seen := slices.ContainsFunc(s.photos.IncidentsWithPhoto(h), func(i *alerts.Incident) bool {
 		return rules.MayGetMedia(c.who.Subject, i, h) || i.MergedInto != "" && rules.MayGetMedia(c.who.Subject, mergeTarget(s.incidents, i), h)
 	})
+	if !seen && s.warnings != nil {
+		list := s.warnings.List(c.who.Subject)
+		seen = list.MaySend && !h.IsZero() && slices.ContainsFunc(list.Warnings, func(w api.WarningView) bool { return w.Voice.SHA256 == h })
+	}
 	if !seen {
 		return nil, unknownPhoto()
 	}

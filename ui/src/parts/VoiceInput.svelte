@@ -7,12 +7,14 @@
 
   // Records one voice message: hold the button while speaking, or press it to start and again to stop. Without a microphone of its
   // own, as on plain HTTP, the page lets the phone's recorder make a file.
-  let { voice = $bindable(), small = false, hold = false, longest = maxVoice }: {
+  let { voice = $bindable(), small = false, hold = false, files = false, longest = maxVoice }: {
     voice: Blob | undefined;
     /** A button without words while nothing is recorded, for a line of them. */
     small?: boolean;
     /** The button says to hold it, for people who have never recorded anything. */
     hold?: boolean;
+    /** A file may be chosen beside the microphone. It is not cut at longest, so that the station can refuse it. */
+    files?: boolean;
     /** The recording stops after so many seconds. */
     longest?: number;
   } = $props();
@@ -76,10 +78,10 @@
     recorder = undefined;
   }
 
-  async function read(recorded: Blob): Promise<void> {
+  async function read(recorded: Blob, cutAt = longest): Promise<void> {
     doing = 'reading';
     try {
-      voice = await toVoice(recorded, longest);
+      voice = await toVoice(recorded, cutAt);
       trouble = undefined;
     } catch {
       trouble = 'voice.unreadable';
@@ -115,7 +117,7 @@
   async function chosen(): Promise<void> {
     const file = input.files?.[0];
     input.value = '';
-    if (file) await read(file);
+    if (file) await read(file, files ? maxVoice : longest);
   }
 </script>
 
@@ -140,10 +142,8 @@
       {/if}
     </button>
   {/if}
-  {#if trouble}
-    <p class="quiet" role="alert">{say(trouble)}</p>
-    {#if trouble === 'voice.refused'}<button type="button" class="plain" onclick={() => input.click()}>{say('voice.file')}</button>{/if}
-  {/if}
+  {#if trouble}<p class="quiet" role="alert">{say(trouble)}</p>{/if}
+  {#if trouble === 'voice.refused' || (files && doing === 'idle')}<button type="button" class="plain" onclick={() => input.click()}>{say('voice.file')}</button>{/if}
 </div>
 
 <style>

@@ -132,7 +132,7 @@ func (a *Store) photoPolicy() media.Policy {
 		MayServe: func(to alerts.StationID, h alerts.Hash) bool {
 			kind, _ := a.keyring.Kind(to)
 			_, gone := a.keyring.Revocation(to)
-			return !gone && (kind.Trusted() || a.loaded.Load() && a.photos.mayGive(to, h))
+			return !gone && (kind.Trusted() || a.keepsVoice(h) || a.loaded.Load() && a.photos.mayGive(to, h))
 		},
 		Offered: func(by alerts.StationID, h alerts.Hash) {
 			if a.loaded.Load() {

@@ -56,7 +56,7 @@ func (p *photos) start() {
 
 // SweepPhotos is the hourly deletion of photos that no event names, or that this station may not hold.
 func (a *Store) SweepPhotos() {
-	a.media.SweepPhotos(a.peer.Wall(), a.photoShown)
+	a.media.SweepPhotos(a.peer.Wall(), func(h alerts.Hash) bool { return a.photoShown(h) || a.keepsVoice(h) })
 	a.photos.giveUpAll()
 }
 

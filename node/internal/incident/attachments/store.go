@@ -45,6 +45,8 @@ var attachmentRetry = retry.Backoff{First: 250 * time.Millisecond, Longest: 30 *
 // centres and the station that took the call until the incident is archived. What it may no longer hold is deleted, also after the
 // station was down meanwhile.
 type Store struct {
+	ListVoices func() map[alerts.Hash]VoiceUse // the warnings' recordings; set before Start
+
 	self       trust.Who
 	peer       Peer
 	texts      Texts
@@ -59,8 +61,10 @@ type Store struct {
 	loaded       atomic.Bool // the cluster asks before that; then nothing may be exchanged
 	photos       *photos
 	tasks        *retryQueue
-	stopWatching func()             // cancels the subscription to the view
-	photoFetches singleflight.Group // deduplicates concurrent fetches of one photo
+	stopWatching func()                                   // cancels the subscription to the view
+	photoFetches singleflight.Group                       // deduplicates concurrent fetches of one photo
+	voiceTasks   *retryQueue                              // a warning's recording waits behind no photo
+	voices       atomic.Pointer[map[alerts.Hash]VoiceUse] // as last listed
 
 	mu       sync.Mutex
 	stored   map[alerts.Hash]*storedAttachment
@@ -112,7 +116,8 @@ func New(cfg Config) *Store {
 		lost:      map[alerts.Hash]alerts.IncidentID{}, atPosts: map[alerts.IncidentID]map[alerts.Hash]bool{},
 		ordersSeen: map[alerts.Hash]bool{}, early: map[alerts.Hash]sentAttachment{}, keepWake: make(chan struct{}, 1), keepDone: make(chan struct{}),
 	}
-	a.photos = newPhotos(a)
+	a.photos, a.voiceTasks = newPhotos(a), newRetryQueue(attachmentParallel, attachmentRetry, photoTimeout)
+	a.voices.Store(new(map[alerts.Hash]VoiceUse))
 	sweepArchive := sync.OnceFunc(a.sweepArchive)
 	a.tasks.cleanup = func() {
 		sweepArchive()
@@ -141,6 +146,7 @@ func (a *Store) Load() {
 func (a *Store) Start() {
 	a.photos.start()
 	a.tasks.start()
+	a.voiceTasks.start()
 	ctx, stop := context.WithCancel(context.Background())
 	a.keepStop = stop
 	go a.keep(ctx)
@@ -151,7 +157,7 @@ func (a *Store) Close() error {
 	a.stopWatching()
 	a.keepStop()
 	<-a.keepDone
-	return errors.Join(a.tasks.close(), a.photos.tasks.close())
+	return errors.Join(a.tasks.close(), a.photos.tasks.close(), a.voiceTasks.close())
 }
 
 // load adds a stored attachment. Unknown fields written by a newer program are ignored.

@@ -46,7 +46,7 @@ func (r *Room) draft(who alerts.Subject, old *book, d api.WarningDraft) (*alerts
 		}
 	}
 	set.Terms.Villages, err = r.villagesAfter(who, slices.Clone(before.Villages), d)
-	return set, err
+	return set, cmp.Or(err, r.giveVoice(set, old, d.Voice))
 }
 
 // termsAfter checks what only a new version must satisfy, and returns the terms in a form that every station knows.

@@ -15,6 +15,9 @@ func (r *Room) List(who alerts.Subject) api.WarningList {
 	if out.MaySend || slices.Contains(who.Roles, alerts.Admin) {
 		out.Older = r.bell.County.OlderStations(alerts.FormatWarnings)
 	}
+	if slices.Contains(who.Roles, alerts.Admin) {
+		out.Recorded = r.recorded()
+	}
 	books := r.current()
 	if out.MaySend {
 		out.Plain = r.plain()
@@ -47,7 +50,10 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 	v.Terms.Villages = nil
 	if own := inAreaOf(who, entries); len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
-		v.Conflict, v.Voice = r.shownConflict(one, own), one.Voice
+		v.Conflict = r.shownConflict(one, own)
+		if !r.erased(one.book, one.Voice) {
+			v.Voice = one.Voice
+		}
 		for _, e := range own {
 			v.Unread += len(r.unread(one.book, one.replies[e.id]))
 		}

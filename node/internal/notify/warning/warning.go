@@ -41,12 +41,13 @@ type Peer interface {
 
 // Config is what a Room is made of.
 type Config struct {
-	Peer       Peer
-	Bell       *bell.Bell
-	Presence   *presence.Tracker
-	Reads      *readlog.Log
-	Texts      *attachments.Store
-	DutyNumber string // of the police post; may be empty
+	Peer        Peer
+	Bell        *bell.Bell
+	Presence    *presence.Tracker
+	Reads       *readlog.Log
+	Texts       *attachments.Store
+	DutyNumber  string // of the police post; may be empty
+	Loudspeaker bool   // this station has one
 	// LineLacks returns why the lines cannot say a warning, or nil.
 	LineLacks func(alerts.WarningTerms) error
 	// RaiseCall raises a missed call, in the category that the county has for those.
@@ -80,6 +81,7 @@ type Room struct {
 func New(cfg Config) *Room {
 	r := &Room{cfg: cfg, bell: cfg.Bell, rolls: map[string]roll{}}
 	r.caller = caller{Room: r, used: map[timer]time.Time{}, underWay: map[tryID]bool{}}
+	cfg.Texts.ListVoices = r.voices
 	return r
 }
 
@@ -93,6 +95,7 @@ func (r *Room) Tick(ways Ways) {
 		r.told = versions
 		r.bell.View.QueueChange(api.Change{Warnings: true})
 	}
+	r.cfg.Texts.CheckVoices()
 	r.nameReplies()
 	r.tellDesks()
 	r.caller.tick(current, ways)

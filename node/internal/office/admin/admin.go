@@ -20,6 +20,7 @@ import (
 
 // Peer is what this package needs of the cluster.
 type Peer interface {
+	Directory() *alerts.Directory
 	Read(alerts.CellID, func(*alerts.State)) bool
 	Entries(cell alerts.CellID, from uint64, most int) ([]alerts.Entry, error)
 	Now() time.Time

@@ -65,6 +65,14 @@ func (o *Office) erasureOrders(ctx context.Context, in alerts.IncidentID, reason
 // erasable returns the attachments and photos that the events of an incident name, and how many texts stand in the events. Of an
 // archived incident it names none, which means all.
 func (o *Office) erasable(ctx context.Context, in alerts.IncidentID) (names []alerts.Hash, signed int, err error) {
+	for _, l := range o.peer.Directory().Log { // a warning has only its recordings to erase
+		if set, is := l.Event.Body.(*alerts.WarningSet); is && set.Warning == string(in) && set.Voice.Seconds > 0 && l.Verdict.Code != alerts.Forbidden {
+			names = append(names, set.Voice.SHA256)
+		}
+	}
+	if len(names) > 0 {
+		return names, 0, nil
+	}
 	i, shown := o.view.Shown(in)
 	if !shown {
 		if _, archived := o.view.Archived(in); !archived {

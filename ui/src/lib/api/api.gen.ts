@@ -4508,7 +4508,7 @@ export interface EraseRequest {
    */
   id?: string;
   /**
-   * its id, or the number on its receipt, also if you may not see it
+   * its id, or the number on its receipt, also if you may not see it; or the id of a warning, for its recordings
    */
   incident: string;
   /**
@@ -8735,7 +8735,7 @@ export interface WarningDraft {
    */
   version?: number;
   /**
-   * the recording of these words. Absent in a change: the warning keeps its own, unless the words are new
+   * the recording of these words: a WAV of at most 30 seconds, sent to POST /v1/media at this station. One that is not here, or was made for other words, is left out: see voice in the answer. Absent in a change: the warning keeps its own, unless the words are new
    */
   voice?: string;
 }
@@ -8864,6 +8864,12 @@ export interface WarningList {
    * for desks: a station is below format 16. Until then a warning has no recording, no village can be taken out, and only a desk that may change a warning can call again
    */
   plain?: boolean;
+  /**
+   * for admins: when each warning that has a recording was sent, and what it says, by the id that POST /v1/erasures takes
+   */
+  recorded?: {
+    [k: string]: string;
+  };
   /**
    * open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
    */

@@ -22,8 +22,10 @@
   /** When each of the incidents that share the number was reported, and the one that is meant. */
   let times = $state.raw<string[]>([]);
   let raised = $state('');
+  let recorded = $state.raw<Record<string, string>>();
+  let warning = $state('');
   const number = $derived(incident?.number ?? typed.normalize('NFKC').replace(/[\s#-]/g, ''));
-  const whole = $derived(/^\d{8}$/.test(number));
+  const whole = $derived(!warning && /^\d{8}$/.test(number));
 
   /** Another number is another order. */
   function begin(): void {
@@ -32,7 +34,8 @@
 
   function ask(): void {
     begin();
-    [asking, typed, signed] = [true, '', undefined];
+    [asking, typed, signed, warning] = [true, '', undefined, ''];
+    if (!incident) client.get<{ recorded?: Record<string, string> }>('/v1/warnings').then((list) => (recorded = list.recorded), (e: unknown) => (trouble = why(e)));
   }
 
   async function erase(e: SubmitEvent): Promise<void> {
@@ -40,7 +43,7 @@
     busy = true;
     trouble = '';
     try {
-      signed = (await client.post<{ signed: number }>('/v1/erasures', { id, incident: incident?.id ?? number, reason: reason.trim(), ...(raised && { raised }) })).signed;
+      signed = (await client.post<{ signed: number }>('/v1/erasures', { id, incident: incident?.id ?? (warning || number), reason: reason.trim(), ...(raised && { raised }) })).signed;
       asking = false;
       erased();
     } catch (error) {
@@ -66,9 +69,15 @@
       {#if !incident}
         <label>
           {say('erase.number')}
-          <input type="text" required inputmode="numeric" autocomplete="off" maxlength="20" bind:value={typed} oninput={begin} data-first />
+          <input type="text" required disabled={warning !== ''} inputmode="numeric" autocomplete="off" maxlength="20" bind:value={typed} oninput={begin} data-first />
         </label>
         <p class="quiet">{say('erase.number.hint')}</p>
+        {#if recorded}
+          <label>
+            {say('erase.recording')}
+            <select bind:value={warning} onchange={begin}><option></option>{#each Object.entries(recorded) as [key, words] (key)}<option value={key}>{words.slice(0, 40)}</option>{/each}</select>
+          </label>
+        {/if}
       {/if}
       <label>
         {say('erase.reason')}
@@ -85,7 +94,7 @@
         </label>
       {/if}
       <div class="pair">
-        <button type="submit" class="act" disabled={busy || !whole || !reason.trim()}>{say('erase.do')}</button>
+        <button type="submit" class="act" disabled={busy || !(whole || warning) || !reason.trim()}>{say('erase.do')}</button>
         <button type="button" onclick={() => (asking = false)}>{say('end.not')}</button>
       </div>
     </form>

@@ -53,6 +53,7 @@ export const history = {
   'erase.numbered': 'Erase by number',
   'erase.number': 'The eight digits on the receipt',
   'erase.number.hint': 'This also erases a sealed incident that you may not read, and shows nothing of it. Check the number carefully.',
+  'erase.recording': 'Or erase only the recordings of a warning',
   'erase.raised': 'When it was reported',
   'erase.reason': 'Reason',
   'erase.reason.hint': 'It stays on the county record: name nobody in it.',

@@ -52,6 +52,7 @@ export const history = {
   'erase.numbered': '按编号删除',
   'erase.number': '回执上的 8 位编号',
   'erase.number.hint': '您无权查看的保密警情也能删除，不会显示其内容。请仔细核对编号。',
+  'erase.recording': '或者只删除一条预警的全部录音',
   'erase.raised': '哪个时间上报的',
   'erase.reason': '删除理由',
   'erase.reason.hint': '理由长期留在县记录中，不要写姓名。',

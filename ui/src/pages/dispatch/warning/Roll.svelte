@@ -8,6 +8,7 @@
   import { poll } from '../../../lib/time/poll';
   import { dayOf, hourOf } from '../../../lib/time/times';
   import Trouble from '../../../parts/Trouble.svelte';
+  import Voice from '../../../parts/Voice.svelte';
   import { reasonOf } from '../../../words/reason';
   import { warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
@@ -123,6 +124,8 @@
   <div class="left">
     <RollHead {warning} ready={roll !== undefined} change={() => (dialog = 'change')} end={() => (dialog = 'end')} />
     {@render bars()}
+    {#if isOpen && warning.voice}<p class="quiet" style:padding="6px 20px">{say('roll.voice.in_force')} <Voice photos={desk.photos} hash={warning.voice.sha256} /></p>
+    {:else if warning.may_change && !warnings.plain && (warning.terms.level === 'red' || warning.terms.calls)}<p class="quiet" style:padding="6px 20px">{say('roll.voice.none')}</p>{/if}
     <div class="map"><VillagesMap county={desk.county} {marks} choose={open} /></div>
     <RollLegend unplaced={rows.length - marks.length} />
   </div>

@@ -13,10 +13,11 @@
   import { Explained, reasonOf } from '../../../words/reason';
   import { adviceWords, minuteWords, warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
-  import { asksAgain, byTownship, fieldsOf, isAsSent, searchOf, termsOf } from './draft';
+  import { asksAgain, byTownship, fieldsOf, isAsSent, searchOf, termsOf, type Spoken } from './draft';
   import Terms from './Terms.svelte';
   import TermsFields from './TermsFields.svelte';
   import VillageChoice from './VillageChoice.svelte';
+  import Voice from './Voice.svelte';
   import Forecast from './WarningForecast.svelte';
 
   // Passes a warning on, or changes one. Nothing is sent before its forecast has been shown.
@@ -38,6 +39,7 @@
   let fields = $state(draft.value);
   let villages = $state.raw<WarningVillage[]>();
   let review = $state.raw<{ body: WarningDraft; forecast: WarningForecast }>();
+  let spoken = $state<Spoken>({});
   let summary = $state<HTMLElement>();
   let busy = $state(false);
   let trouble = $state('');
@@ -87,7 +89,7 @@
   async function send(body: WarningDraft): Promise<void> {
     const isRetry = !of && fields.id !== '';
     fields.id ||= newID();
-    const made = await desk.client.change<WarningView>(of ? `/v1/warnings/${of.id}` : '/v1/warnings', { ...body, id: fields.id }).catch(failed);
+    const made = await desk.client.change<WarningView>(of ? `/v1/warnings/${of.id}` : '/v1/warnings', { ...body, id: fields.id, voice: spoken.taken?.voice }).catch(failed);
     warnings.take(made);
     if (isRetry && !isAsSent(made, body.terms)) {
       [fields.id, review] = ['', undefined];
@@ -140,7 +142,10 @@
           {/each}
         </ul>
       </div>
-      <div><Forecast forecast={review.forecast} isChange={of !== undefined} /></div>
+      <div>
+        {#if !warnings.plain && review.forecast.way !== 'page'}<Voice bind:spoken client={desk.client} {body} {of} />{/if}
+        <Forecast forecast={spoken.taken?.forecast ?? review.forecast} isChange={of !== undefined} />
+      </div>
     </div>
     <div class="foot">
       <button type="button" class="act" disabled={busy || older.length > 0} onclick={() => attempt(() => send(body))}>{say(of ? 'roll.form.send.change' : terms.drill ? 'roll.form.send.drill' : 'roll.form.send')}</button>

@@ -1,4 +1,4 @@
-import type { WarningTerms, WarningView, WarningVillage } from '../../../lib/api/api';
+import type { WarningForecast, WarningTerms, WarningView, WarningVillage } from '../../../lib/api/api';
 import { initials } from '../../../lib/county/initials';
 import { fromInput, inputTime } from '../../../lib/time/times';
 import { zh } from '../../../words/zh';
@@ -34,6 +34,9 @@ export type Fields = {
   askAgain?: boolean | undefined;
   issued?: string | undefined;
 };
+
+/** A recording, the words it was made for, and the station's answer once it has it. It does not outlive its form. */
+export type Spoken = { wav?: Blob | undefined; words?: string; taken?: { voice: string; forecast: WarningForecast } | undefined };
 
 export const timeField = (at: number): string => inputTime(new Date(at).toISOString());
 
