@@ -36,7 +36,7 @@
   });
 </script>
 
-<section class="card" style:display="grid" style:gap="8px" style:margin-bottom="8px" style:padding="12px 14px" aria-label={say('roll.voice')}>
+<section class="card" style:display="grid" style:gap="8px" style:margin-block="8px" style:padding="12px 14px" aria-label={say('roll.voice')}>
   <h3>{say('roll.voice')}</h3>
   <p style:overflow-wrap="anywhere">{terms.drill ? `${say('app.drill')}! ` : ''}{isNew ? say('roll.voice.changed') : ''}{say('roll.voice.script', { issuer: terms.issuer, title: warningTitle(terms), advice: adviceWords(terms) })} {saysKeys ? say('roll.voice.keys') : ''}</p>
   <VoiceInput bind:voice={spoken.wav} longest={30} files />

@@ -135,6 +135,7 @@
           {/if}
         {/each}
         <Terms {terms} facts="{terms.issuer} · {say('roll.until', { time: minuteWords(terms.until * 1000) })}" />
+        {#if !warnings.plain && review.forecast.way !== 'page'}<Voice bind:spoken client={desk.client} {body} {of} />{/if}
         {#if fields.first.trim()}<p><strong>{body.first?.length ? say('roll.form.first.are', { n: body.first.length }) : say('roll.form.first.none', { typed: fields.first })}</strong> {namesOf(body.first)}</p>{/if}
         <ul aria-label={say('roll.form.villages')}>
           {#each byTownship(chosen) as t (t.name)}
@@ -142,10 +143,7 @@
           {/each}
         </ul>
       </div>
-      <div>
-        {#if !warnings.plain && review.forecast.way !== 'page'}<Voice bind:spoken client={desk.client} {body} {of} />{/if}
-        <Forecast forecast={spoken.taken?.forecast ?? review.forecast} isChange={of !== undefined} />
-      </div>
+      <div><Forecast forecast={spoken.taken?.forecast ?? review.forecast} isChange={of !== undefined} /></div>
     </div>
     <div class="foot">
       <button type="button" class="act" disabled={busy || older.length > 0} onclick={() => attempt(() => send(body))}>{say(of ? 'roll.form.send.change' : terms.drill ? 'roll.form.send.drill' : 'roll.form.send')}</button>
