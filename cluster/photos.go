@@ -17,9 +17,6 @@ func (c *Peer) PutPhoto(photo []byte) (alerts.Hash, error) { return c.photos.Put
 // HasPhoto reports whether a photo is at this station.
 func (c *Peer) HasPhoto(h alerts.Hash) bool { return c.photos.Has(h) }
 
-// LocalPhoto returns a photo if it is at this station.
-func (c *Peer) LocalPhoto(h alerts.Hash) ([]byte, bool) { return c.photos.Photo(h) }
-
 // PhotoSince returns when a photo was stored at this station; zero: it is not here.
 func (c *Peer) PhotoSince(h alerts.Hash) time.Time { return c.photos.Since(h) }
 

@@ -52,7 +52,6 @@ type Texts interface {
 type Media interface {
 	PutPhoto(photo []byte) (alerts.Hash, error)
 	Photo(ctx context.Context, h alerts.Hash, first ...alerts.StationID) ([]byte, error)
-	LocalPhoto(alerts.Hash) ([]byte, bool)
 	HasPhoto(alerts.Hash) bool
 	PhotoSince(alerts.Hash) time.Time
 	ReferencedPhotos() []alerts.Hash

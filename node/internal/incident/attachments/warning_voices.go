@@ -48,8 +48,10 @@ func (a *Store) keepsVoice(h alerts.Hash) bool {
 
 // Recording returns a file from this station's disk, or nil. It asks no other station.
 func (a *Store) Recording(h alerts.Hash) (wav []byte) {
-	if a.voiceUse(h) != VoiceErased {
-		wav, _ = a.media.LocalPhoto(h)
+	if a.voiceUse(h) != VoiceErased && a.media.HasPhoto(h) {
+		over, cancel := context.WithCancel(context.Background())
+		cancel() // a damaged file is not fetched either
+		wav, _ = a.media.Photo(over, h)
 	}
 	return wav
 }
