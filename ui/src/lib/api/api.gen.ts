@@ -4508,7 +4508,7 @@ export interface EraseRequest {
    */
   id?: string;
   /**
-   * its id, or the number on its receipt, also if you may not see it
+   * its id, or the number on its receipt, also if you may not see it; or the id of a warning, for its recordings
    */
   incident: string;
   /**
@@ -8735,7 +8735,7 @@ export interface WarningDraft {
    */
   version?: number;
   /**
-   * the recording of these words. Absent in a change: the warning keeps its own, unless the words are new
+   * the recording of these words: a WAV of at most 30 seconds, sent to POST /v1/media at this station. One that is not here, or was made for other words, is left out: see voice in the answer. Absent in a change: the warning keeps its own, unless the words are new
    */
   voice?: string;
 }
@@ -8761,7 +8761,7 @@ export interface WarningDuty {
 export interface WarningPerson {
   answer?: 'got_it' | 'away';
   /**
-   * how the latest try went. heard: the recording played to its end, and he pressed nothing. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
+   * how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
    */
   last?:
     | 'begun'
@@ -8774,8 +8774,7 @@ export interface WarningPerson {
     | 'put_off'
     | 'no_way'
     | 'resting'
-    | 'texted'
-    | 'heard';
+    | 'texted';
   last_at?: string;
   name: string;
   phone?: string;
@@ -8866,7 +8865,13 @@ export interface WarningList {
    */
   plain?: boolean;
   /**
-   * open ones first: real before drill, then those to move, then by level. A desk or auditor gets all that are kept and touch its area; others get those for their villages, until an hour after the end
+   * for admins: when each warning that has a recording was sent, and what it says, by the id that POST /v1/erasures takes
+   */
+  recorded?: {
+    [k: string]: string;
+  };
+  /**
+   * open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
    */
   warnings: WarningView[];
 }
@@ -8969,10 +8974,6 @@ export interface WarningReplyStep {
   step: 'read' | 'raise';
 }
 export interface WarningRoll {
-  /**
-   * who sent, changed and ended it and when, the oldest first
-   */
-  changes?: Text[];
   /**
    * those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed
    */
