@@ -14,8 +14,6 @@ import (
 const (
 	// MaxWarningVillages is what the largest counties have, and fits an envelope.
 	MaxWarningVillages = 1500
-	// MaxWarningAdvice is in characters.
-	MaxWarningAdvice = maxLine
 	// MaxWarningTries is how many tries one WarningTried lists.
 	MaxWarningTries = 100
 	// WarningKeptFor is how long the directory keeps a warning that is over. The record keeps its events.
@@ -29,16 +27,14 @@ const (
 
 // The values of a warning's hazard and level, and what can be said to it. They are stored, and part of the API.
 var (
-	hazards       = append([]string{"flood", "flash_flood", "rainstorm", "landslide", "typhoon", "gale", "snow", "cold", "heat", "forest_fire", "other"}, LaterHazards()...)
+	hazards       = []string{"flood", "flash_flood", "rainstorm", "landslide", "typhoon", "gale", "snow", "cold", "heat", "forest_fire", "other", "sandstorm", "drought", "lightning", "hail", "frost", "fog", "haze", "road_ice"}
 	warningLevels = []string{"blue", "yellow", "orange", "red"}
 	ownAnswers    = []string{"got_it", "away"}
 	deskAnswers   = []string{"reached", "sent_to_door"}
 )
 
-// LaterHazards returns the hazards that need FormatOrders.
-func LaterHazards() []string {
-	return []string{"sandstorm", "drought", "lightning", "hail", "frost", "fog", "haze", "road_ice"}
-}
+// LaterHazards returns the hazards that need FormatOrders: those after other.
+func LaterHazards() []string { return slices.Clone(hazards[slices.Index(hazards, "other")+1:]) }
 
 // WarningTerms is what a desk says of a warning. Its words are public, and stay in the record.
 type WarningTerms struct {
@@ -66,7 +62,7 @@ func (t WarningTerms) check(p *problems) {
 	p.mistake(strings.TrimSpace(t.Issuer) == "" || !oneLine(t.Issuer), "请用一行写明发布单位", "name the issuer in one line")
 	p.text("issuer", t.Issuer, maxIssuer)
 	p.mistake(strings.TrimSpace(t.Advice) == "", "请写明要村里做什么", "advice: say what the villages are to do")
-	p.text("advice", t.Advice, MaxWarningAdvice)
+	p.text("advice", t.Advice, maxLine)
 	p.year("until", time.Unix(t.Until, 0))
 	p.year("issued", time.Unix(t.Issued, 0))
 	p.mistake(len(t.Villages) == 0, "请至少选一个村", "choose at least one village")

@@ -1,6 +1,9 @@
 package node
 
 import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/base32"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -54,7 +57,7 @@ func (d *draftingDesk) refused(w api.WarningView, status int, says string, edit 
 func (d *draftingDesk) recorded(w api.WarningView) (set *alerts.WarningSet) {
 	d.t.Helper()
 	d.eventually(time.Minute, "the version is recorded", func() bool {
-		for _, l := range d.nodes[post].peer.Directory().Log {
+		for _, l := range cmp.Or(d.nodes[post].peer.Directory(), new(alerts.Directory)).Log {
 			if s, ok := l.Event.Body.(*alerts.WarningSet); ok && s.Warning == w.ID && s.Version == w.Version && l.Verdict.Accepted() {
 				set = s
 			}
@@ -93,6 +96,17 @@ func TestAnUpdateTakesVillagesOutAndPutsSomeFirst(t *testing.T) {
 		}
 		w = warns(d.update(w, asDrafted), a, c, b)
 		warns(d.update(w, func(x *api.WarningDraft) { x.Terms.Villages, x.Remove = []string{unwarned}, []string{a, b, c} }), unwarned)
+
+		// A village had its box's id before it got a border.
+		sum := sha256.Sum256([]byte("station:" + xinzhuang))
+		former := strings.ToLower(base32.StdEncoding.EncodeToString(sum[:5]))
+		if slices.Contains(all, former) {
+			m.t.Fatal("the village has no border")
+		}
+		w = d.send(func(x *api.WarningDraft) { x.Terms.Villages = all })
+		if set := d.recorded(d.update(w, func(x *api.WarningDraft) { x.Remove = []string{former} })); len(set.Terms.Villages) != len(all)-1 || len(set.Removed) != 1 || !slices.Contains(all, set.Removed[0]) {
+			m.t.Errorf("by its former id, a village is taken out as %+v", set)
+		}
 	})
 }
 
@@ -101,7 +115,7 @@ func TestADraftIsToldOfLikeWarnings(t *testing.T) {
 		county := m.draftingDesk(m.hire(post, "县主任", alerts.Grant{Role: alerts.CountyCentre}))
 		town := m.draftingDesk(m.hire(post, "曹主任", alerts.Grant{Role: alerts.TownshipCentre, Area: m.townshipID("曹家务乡")}))
 		own := town.draft.Terms.Villages
-		like := func(d *draftingDesk, edit func(*api.WarningDraft)) []api.WarningLike {
+		like := func(d *draftingDesk, edit func(*api.WarningDraft)) map[string][]string {
 			return warningAs[api.WarningForecast](m, 200, post, d.token, "/forecast", d.edited(edit)).Like
 		}
 		left := county.draft.Terms.Villages[slices.IndexFunc(county.draft.Terms.Villages, func(id string) bool { return !slices.Contains(own, id) })]
@@ -112,7 +126,7 @@ func TestADraftIsToldOfLikeWarnings(t *testing.T) {
 			"the same hazard": func(x *api.WarningDraft) { x.Terms.Move = false },
 			"both to move":    func(x *api.WarningDraft) { x.Terms.Hazard = "rainstorm" },
 		} {
-			if got := like(town, edit); len(got) != 1 || got[0].ID != w.ID || !slices.Equal(got[0].Villages, own) {
+			if got := like(town, edit); len(got) != 1 || !slices.Equal(got[w.ID], own) {
 				m.t.Errorf("%s: the township is told of %+v, want its own villages %v", name, got, own)
 			}
 		}
@@ -174,7 +188,7 @@ func TestAnOlderCountyGetsAWarningInTheFormThatItKnows(t *testing.T) {
 		}
 		advice := func(text string) func(*api.WarningDraft) { return func(x *api.WarningDraft) { x.Terms.Advice = text } }
 		d.refused(none, 422, "请写明要村里做什么", advice(" "))
-		d.refused(none, 422, "请删去", advice(strings.Repeat("慢", 195)))
+		d.refused(none, 422, "最多只能写 200 个", advice(strings.Repeat("慢", 195)))
 		full := d.send(advice(strings.Repeat("慢", 194)))
 		warningAs[any](m, 200, post, d.token, "/"+full.ID+"/steps", api.WarningStep{Version: 1, Step: "end"})
 

@@ -183,23 +183,17 @@ type WarningStep struct {
 
 // WarningForecast says what a draft would do.
 type WarningForecast struct {
-	Like      []WarningLike    `json:"like,omitempty" doc:"of a new warning: open ones that it may double. A drill is never like a real one"`
-	Villages  int              `json:"villages" doc:"that would be asked to answer"`
-	People    int              `json:"people" doc:"who would be called by name"`
-	Way       string           `json:"way" enum:"page,sms,call" doc:"the strongest way: page is page and push, sms adds a text, call adds both"`
-	AsksAgain bool             `json:"asks_again,omitempty" doc:"of a change: every village answers anew"`
-	Lines     int              `json:"lines" doc:"SIP lines that work now"`
-	Modems    int              `json:"modems" doc:"stations that would text, or call by a modem"`
-	Seconds   int              `json:"seconds" doc:"until everybody within the budget has had a first text or call"`
-	Nobody    []WarningVillage `json:"nobody,omitempty" doc:"villages with nobody to call"`
-	Unreached []WarningMiss    `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
-	Lacks     *alerts.Text     `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`
-}
-
-// WarningLike is an open warning that shares villages with a draft, and has the same hazard or also an order to move.
-type WarningLike struct {
-	ID       string   `json:"id"`
-	Villages []string `json:"villages" doc:"all of its villages in the desk's area"`
+	Like      map[string][]string `json:"like,omitempty" doc:"of a new warning, by id: the open ones that share a village with it and have its hazard, or also an order to move. A drill is never like a real one. Each has all its villages in the desk's area"`
+	Villages  int                 `json:"villages" doc:"that would be asked to answer"`
+	People    int                 `json:"people" doc:"who would be called by name"`
+	Way       string              `json:"way" enum:"page,sms,call" doc:"the strongest way: page is page and push, sms adds a text, call adds both"`
+	AsksAgain bool                `json:"asks_again,omitempty" doc:"of a change: every village answers anew"`
+	Lines     int                 `json:"lines" doc:"SIP lines that work now"`
+	Modems    int                 `json:"modems" doc:"stations that would text, or call by a modem"`
+	Seconds   int                 `json:"seconds" doc:"until everybody within the budget has had a first text or call"`
+	Nobody    []WarningVillage    `json:"nobody,omitempty" doc:"villages with nobody to call"`
+	Unreached []WarningMiss       `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
+	Lacks     *alerts.Text        `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`
 }
 
 // WarningMiss is somebody whom a warning's strongest way does not reach.

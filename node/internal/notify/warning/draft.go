@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode/utf8"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -67,9 +66,6 @@ func (r *Room) termsAfter(before, t alerts.WarningTerms) (alerts.WarningTerms, e
 	asOther := r.plain() || before.Hazard == "other" && hazardOf(before) == t.Hazard
 	if asOther && slices.Contains(alerts.LaterHazards(), t.Hazard) && strings.TrimSpace(t.Advice) != "" {
 		t.Hazard, t.Advice = "other", labelOf(t.Hazard)+strings.TrimPrefix(t.Advice, labelOf(t.Hazard))
-		if utf8.RuneCountInString(t.Advice) > alerts.MaxWarningAdvice {
-			return t, invalid("terms.advice", "the advice must also hold the hazard's name: shorten it by 6 characters", "灾害种类要写在正文前面，合起来超过了 200 个字。请删去 6 个字")
-		}
 	}
 	return t, nil
 }
@@ -79,24 +75,24 @@ func labelOf(hazard string) string { return "（" + phrases.WarningWord(hazard).
 
 // hazardOf returns the hazard that the desk chose.
 func hazardOf(t alerts.WarningTerms) string {
-	for _, h := range alerts.LaterHazards() {
-		if t.Hazard == "other" && strings.HasPrefix(t.Advice, labelOf(h)) {
-			return h
-		}
+	labels := func(h string) bool { return t.Hazard == "other" && strings.HasPrefix(t.Advice, labelOf(h)) }
+	if k := slices.IndexFunc(alerts.LaterHazards(), labels); k >= 0 {
+		return alerts.LaterHazards()[k]
 	}
 	return t.Hazard
 }
 
-// like returns the open warnings that a new one with these terms may double, the gravest first.
-func (r *Room) like(who alerts.Subject, t alerts.WarningTerms) (out []api.WarningLike) {
+// like returns the open warnings that a new one may double, each with its villages in the desk's area.
+func (r *Room) like(who alerts.Subject, set *alerts.WarningSet) map[string][]string {
+	out, t := map[string][]string{}, set.Terms
 	for _, b := range r.current() {
 		sameMatter := b.Terms.Drill == t.Drill && (hazardOf(b.Terms) == hazardOf(t) || b.Terms.Move && t.Move)
-		one := api.WarningLike{ID: b.Warning}
-		for _, e := range inAreaOf(who, r.rollOf(b).entries) {
-			one.Villages = append(one.Villages, e.ID)
-		}
-		if sameMatter && b.open(r.bell.Now()) && slices.ContainsFunc(t.Villages, func(id string) bool { return slices.Contains(one.Villages, id) }) {
-			out = append(out, one)
+		own := inAreaOf(who, r.rollOf(b).entries)
+		shares := slices.ContainsFunc(own, func(e entry) bool { return slices.Contains(t.Villages, e.ID) })
+		if set.Version == 1 && sameMatter && shares && b.open(r.bell.Now()) {
+			for _, e := range own {
+				out[b.Warning] = append(out[b.Warning], e.ID)
+			}
 		}
 	}
 	return out

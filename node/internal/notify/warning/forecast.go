@@ -39,9 +39,7 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	next.WarningSet = set
 	f.checkLines(r.cfg.LineLacks(set.Terms))
 	f.play(newRoll(&next, r.county(planKeptFor)))
-	if old == nil {
-		f.Like = r.like(who, set.Terms)
-	}
+	f.Like = r.like(who, set)
 	return f.WarningForecast, nil
 }
 

@@ -8794,9 +8794,11 @@ export interface WarningForecast {
   asks_again?: boolean;
   lacks?: Text;
   /**
-   * of a new warning: open ones that it may double. A drill is never like a real one
+   * of a new warning, by id: the open ones that share a village with it and have its hazard, or also an order to move. A drill is never like a real one. Each has all its villages in the desk's area
    */
-  like?: WarningLike[];
+  like?: {
+    [k: string]: string[] | null;
+  };
   /**
    * SIP lines that work now
    */
@@ -8829,13 +8831,6 @@ export interface WarningForecast {
    * the strongest way: page is page and push, sms adds a text, call adds both
    */
   way: 'page' | 'sms' | 'call';
-}
-export interface WarningLike {
-  id: string;
-  /**
-   * all of its villages in the desk's area
-   */
-  villages: string[];
 }
 export interface WarningVillage {
   id: string;

@@ -159,7 +159,6 @@ export const enRoll: Record<keyof typeof zhRoll, string> = {
   'roll.form.issued': 'Time of issue',
   'roll.form.first': 'Villages or townships to call first (optional)',
   'roll.form.first.are': 'Called first ({n}):',
-  'roll.form.first.none': 'No chosen village matches “{typed}”, so the order of calls stays.',
   'roll.form.removed': 'Taken out, and told that this warning no longer holds for them ({n}):',
   'roll.form.phone': '{number} is a duty number, which may be public and on record for good. Delete a private number.',
   'roll.form.like': 'A warning is open already: {title} ({issuer}), “{advice}”',

@@ -8,10 +8,9 @@
 
   let { fields = $bindable(), before, issued }: { fields: Fields; /** of a change */ before: WarningTerms | undefined; /** in seconds; 0 hides the field */ issued: number } = $props();
 
-  const phones = $derived(phonesIn(fields).filter((n) => !before || !phonesIn(before).includes(n)).join(say('roll.and')));
-
   // Limits that changed while the field is being edited would disturb the typing.
   const [min, max] = [timeField(clock.now), timeField(clock.now + longest)];
+  const phones = $derived(phonesIn(fields).filter((n) => !before || !phonesIn(before).includes(n)).join(say('roll.and')));
 </script>
 
 <div class="fields">

@@ -19,7 +19,6 @@
 
   const search = $derived(searchOf(villages));
   const found = $derived(search(typed));
-  const fixed = $derived(new Set(plain ? warned : []));
   const marks = $derived(found.flatMap(({ id, name, place }): VillageMark[] => (place ? [{ id, name, place, look: ticked.has(id) ? 'chosen' : 'free' }] : [])));
 
   function set(ids: string[], on: boolean): void {
@@ -37,7 +36,7 @@
 {#snippet tick(name: string, of: WarningVillage[])}
   {@const [ids, n] = [of.map((v) => v.id), of.filter((v) => ticked.has(v.id)).length]}
   <label class="choice">
-    <input type="checkbox" indeterminate={n > 0 && n < ids.length} disabled={ids.every((id) => fixed.has(id))} bind:checked={() => n === ids.length, (on) => set(ids, on)} />
+    <input type="checkbox" indeterminate={n > 0 && n < ids.length} disabled={plain && ids.every((id) => warned.includes(id))} bind:checked={() => n === ids.length, (on) => set(ids, on)} />
     {name}
   </label>
 {/snippet}

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
-  import type { WarningDraft, WarningForecast, WarningLike, WarningView, WarningVillage } from '../../../lib/api/api';
+  import type { WarningDraft, WarningForecast, WarningView, WarningVillage } from '../../../lib/api/api';
   import { Problem, Unreachable } from '../../../lib/api/client';
   import { newID } from '../../../lib/browser/ids';
   import { device } from '../../../lib/browser/storage';
@@ -43,12 +43,11 @@
   let trouble = $state('');
   let gone = false;
   /** The like warning that the desk has chosen to update, in place of sending a new one. Its order to move stays until she unticks it. */
-  let instead = $state.raw<WarningLike>();
+  let instead = $state.raw<{ id: string; villages: string[] }>();
 
   const openedAt = Math.floor(clock.now / 60_000) * 60;
-  const viewOf = (like: WarningLike | undefined): WarningView | undefined => warnings.list.find((w) => w.id === like?.id);
   const namesOf = (ids: string[] = []): string => (villages ?? []).filter((v) => ids.includes(v.id)).map((v) => v.name).join(say('roll.and'));
-  const of = $derived(given ?? viewOf(instead));
+  const of = $derived(given ?? warnings.list.find((w) => w.id === instead?.id));
   const warned = $derived(instead?.villages ?? givenVillages);
   const remove = $derived(warnings.plain ? [] : fields.removed.filter((id) => warned.includes(id)));
   const ticked = $derived(new Set([...warned, ...fields.villages].filter((id) => !remove.includes(id))));
@@ -82,6 +81,7 @@
     review = { body, forecast: await desk.client.post<WarningForecast>(`/v1/warnings/forecast${of ? `?warning=${of.id}` : ''}`, body) };
     await tick();
     summary?.focus();
+    summary?.parentElement?.scrollTo(0, 0);
   }
 
   async function send(body: WarningDraft): Promise<void> {
@@ -115,25 +115,25 @@
 <Dialog title={of ? say('roll.change') : say('roll.send')} {close} wide>
   {#if older.length}<p class="notice" role="alert">{say('roll.form.older', { tab: say('health.tab'), stations: older.map((id) => desk.county.stationName(id)).join(say('roll.and')) })}</p>{/if}
   {#if overtaken}<p class="notice" role="alert">{say('roll.form.overtaken', { title: warningTitle(overtaken.terms), advice: overtaken.terms.advice })}</p>{/if}
-  {#if instead && of}<p class="notice" role="status">{say('roll.form.instead', { title: warningTitle(of.terms), advice: adviceWords(of.terms) })}</p>{/if}
+  {#if instead && of && !review}<p class="notice" role="status">{say('roll.form.instead', { title: warningTitle(of.terms), advice: adviceWords(of.terms) })}</p>{/if}
   {#if review}
     {@const { body } = review}
     {@const { terms } = body}
     <div class="columns review" tabindex="-1" bind:this={summary}>
       <div>
         {#if body.remove?.length}<p class="notice"><strong>{say('roll.form.removed', { n: body.remove.length })}</strong> {namesOf(body.remove)}</p>{/if}
-        {#each review.forecast.like ?? [] as like (like.id)}
-          {@const [w, shared] = [viewOf(like), like.villages.filter((id) => ticked.has(id))]}
-          {#if w}
+        {#each warnings.list as w (w.id)}
+          {@const shared = review.forecast.like?.[w.id]?.filter((id) => ticked.has(id)) ?? []}
+          {#if shared.length}
             <div class="notice">
               <p><strong>{say('roll.form.like', { title: warningTitle(w.terms), issuer: w.terms.issuer, advice: adviceWords(w.terms) })}</strong></p>
-              {#if w.may_change}<button type="button" disabled={busy} onclick={() => ([instead, review, fields.move] = [like, undefined, fields.move || w.terms.move === true])}>{say('roll.form.like.update')}</button>{:else}<p>{say('roll.form.like.others')}</p>{/if}
+              <p>{#if w.may_change}<button type="button" disabled={busy} onclick={() => ([instead, review, fields.move] = [{ id: w.id, villages: review?.forecast.like?.[w.id] ?? [] }, undefined, fields.move || w.terms.move === true])}>{say('roll.form.like.update')}</button>{:else}{say('roll.form.like.others')}{/if}</p>
               <details open={shared.length <= 12}><summary>{say('roll.form.like.covers', { n: shared.length })}</summary>{namesOf(shared)}</details>
             </div>
           {/if}
         {/each}
         <Terms {terms} facts="{terms.issuer} · {say('roll.until', { time: minuteWords(terms.until * 1000) })}" />
-        {#if fields.first.trim()}<p><strong>{body.first?.length ? say('roll.form.first.are', { n: body.first.length }) : say('roll.form.first.none', { typed: fields.first })}</strong> {namesOf(body.first)}</p>{/if}
+        {#if fields.first.trim()}<p><strong>{say('roll.form.first.are', { n: body.first?.length ?? 0 })}</strong> {namesOf(body.first)}</p>{/if}
         <ul aria-label={say('roll.form.villages')}>
           {#each byTownship(chosen) as t (t.name)}
             <li><strong>{t.name} {say('roll.form.count', { n: t.villages.length })}</strong> <span class="quiet">{t.villages.map((v) => v.name).join(say('roll.and'))}</span></li>
@@ -173,11 +173,7 @@
     margin-bottom: 12px;
     outline: none;
   }
-  .review > div {
-    max-height: max(240px, 100vh - 240px);
-    overflow-y: auto;
-  }
-  li {
+  li, .notice > * + * {
     margin-top: 8px;
   }
   .notice {

@@ -36,6 +36,7 @@ export type Fields = {
 };
 
 export const timeField = (at: number): string => inputTime(new Date(at).toISOString());
+const seconds = (field: string): number => fromInput(field).getTime() / 1000;
 
 /** The terms as the desk chose them. */
 function asChosen(terms: WarningTerms): WarningTerms {
@@ -57,8 +58,7 @@ export const asksAgain = (fields: Fields, before: WarningTerms): boolean => fiel
 /** Undefined until a kind and a level are chosen. usual is the time of issue unless the desk has set one, in seconds. */
 export function termsOf({ hazard, level, issuer, advice, until, villages, move, calls, drill, issued }: Fields, usual: number): WarningTerms | undefined {
   if (!hazard || !level) return undefined;
-  const times = { until: fromInput(until).getTime() / 1000, issued: issued ? fromInput(issued).getTime() / 1000 : usual };
-  return { hazard, level, issuer: issuer.trim(), advice: advice.trim(), ...times, villages, move, calls, drill };
+  return { hazard, level, issuer: issuer.trim(), advice: advice.trim(), until: seconds(until), issued: issued ? seconds(issued) : usual, villages, move, calls, drill };
 }
 
 /** The telephone numbers in a warning's words. */
