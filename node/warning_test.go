@@ -191,6 +191,12 @@ func TestTheLoudspeakerSaysARedWarningButNoDrill(t *testing.T) {
 		if got := must(os.ReadFile(played)); !bytes.Equal(got, speaker.Announcement(said...)) {
 			t.Errorf("it has played %d bytes, not hazard, level and the order to move", len(got))
 		}
+		late := m.floodDraft(post, "disp-li", "red")
+		late.Version, late.Voice = 1, m.say(700, 5*time.Second)
+		w := must(m.nodes[post].warnings.Change(t.Context(), desk, id, late))
+		m.eventually(time.Minute, "it plays a recording that has come later", func() bool {
+			return bytes.Equal(must(os.ReadFile(played)), speaker.Announcement(append(said, m.nodes[post].warnings.Recording(t.Context(), w.Voice))...))
+		})
 	})
 }
 

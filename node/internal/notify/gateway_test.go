@@ -142,7 +142,7 @@ func (g *gateway) recording(context.Context, alerts.WarningVoice) (wav []byte) {
 	g.locked(func() { wav = append(wav, g.order...) })
 	return wav
 }
-func (*gateway) ForWarning(phrases.Warning) [][]byte { return nil }
+func (*gateway) ForWarning(phrases.Warning) ([][]byte, bool) { return nil, false }
 func (g *gateway) CanSayWarning(w phrases.Warning) (can bool) {
 	hasOrder := w.Order() != nil
 	g.locked(func() {

@@ -19,7 +19,7 @@ type Voice interface {
 	LacksForCalls() error
 	CanSayWarning(phrases.Warning) bool
 	SayWarning(phrases.Warning) (sound []int16, orderEnd int, afterKey []int16)
-	ForWarning(phrases.Warning) [][]byte
+	ForWarning(phrases.Warning) (sounds [][]byte, hasOrder bool)
 }
 
 // wordsFor returns what the line tells a ladder's person: as much as bell.NoticeOf, and then the keys or the ending.

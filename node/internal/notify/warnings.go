@@ -54,7 +54,8 @@ func (n *Notifier) warningWaysLocked() (w presence.WarningWays) {
 
 // RoomFor implements warning.Ways.
 func (n *Notifier) RoomFor(like warning.Try) int {
-	if like.Way == byLine && (n.line == nil || !n.cfg.Voice.CanSayWarning(n.wordsOf(like))) { // it may read the disk
+	plays := like.Way == byLine || like.Way == warning.ByLoudspeaker && like.Answered
+	if like.Way == byLine && n.line == nil || plays && !n.cfg.Voice.CanSayWarning(n.wordsOf(like)) { // it may read the disk
 		return 0
 	}
 	n.mu.Lock()
@@ -117,15 +118,19 @@ func (n *Notifier) tryBy(w *way, t warning.Try) *owed {
 		To: n.addressOf(t.Person, w), Person: string(t.Person), Text: tryText(w.name, t), Ended: t.Ended,
 		Key: fmt.Sprint("warning/", t.Warning, "/", t.Version, "/", t.Number),
 	}
-	var said sipline.Speech
+	hasOrder := false
 	o.speech = func(context.Context) sipline.Speech {
-		said = n.warningSpeech(t)
+		said := n.warningSpeech(t)
+		hasOrder = said.Whole > 0
 		return said
 	}
 	if !t.Ended {
 		o.onKey = func(here bool) { _ = n.answerWarning(n.ctx, t, here, api.ByCall) } // it is logged, and he is called again
 	}
-	o.sounds = func() [][]byte { return n.cfg.Voice.ForWarning(n.wordsOf(t)) }
+	o.sounds = func() (sounds [][]byte) {
+		sounds, hasOrder = n.cfg.Voice.ForWarning(n.wordsOf(t))
+		return sounds
+	}
 	o.keep = func() bool { return time.Since(since) < tryKeptFor && n.usable(w) && room.Wanted(t, false) }
 	o.review = func() error {
 		if !room.Wanted(t, true) {
@@ -133,7 +138,7 @@ func (n *Notifier) tryBy(w *way, t warning.Try) *owed {
 		}
 		return nil
 	}
-	o.done = func(out outcome) { room.Done(t, n.resultOf(w, out, t.Ended, said.Whole > 0)) }
+	o.done = func(out outcome) { room.Done(t, n.resultOf(w, out, t.Ended, hasOrder)) }
 	return o
 }
 
@@ -178,6 +183,8 @@ func (n *Notifier) resultOf(w *way, out outcome, ended, hasOrder bool) warning.R
 		return warning.Failed
 	case w.calls:
 		return cmp.Or(callResults[out.state], warning.NoAnswer)
+	case hasOrder:
+		return warning.Heard
 	}
 	return warning.Sent
 }

@@ -165,7 +165,7 @@ func (l *Library) SayWarning(w Warning) (sound []int16, orderEnd int, afterKey [
 }
 
 // ForWarning is For, of a warning; what holds comes first. It returns nil if it has neither the level's phrase nor the order.
-func (l *Library) ForWarning(w Warning) [][]byte {
+func (l *Library) ForWarning(w Warning) (sounds [][]byte, hasOrder bool) {
 	order := withinTimeout(w.Order)
 	lead, holds := l.compose(w)
 	said := withinTimeout(func() (out [][]byte) {
@@ -178,7 +178,7 @@ func (l *Library) ForWarning(w Warning) [][]byte {
 		}
 		return out
 	})
-	return slices.DeleteFunc(append(said, order), func(wav []byte) bool { return wav == nil })
+	return slices.DeleteFunc(append(said, order), func(wav []byte) bool { return wav == nil }), order != nil
 }
 
 // withinTimeout returns what read does, or nil if the disk hangs.

@@ -80,7 +80,8 @@ func TestWhatALoudspeakerSaysOfAWarning(t *testing.T) {
 		says := func(w Warning, want string) {
 			t.Helper()
 			var got []string
-			for _, wav := range s.ForWarning(w) {
+			sounds, _ := s.ForWarning(w)
+			for _, wav := range sounds {
 				for name, hertz := range notes {
 					if bytes.Equal(wav, hum(hertz)) {
 						got = append(got, strings.TrimPrefix(name, "warning_"))

@@ -220,6 +220,9 @@ func (l *ladder) announce(k int, e entry) {
 		} else {
 			l.repeated(d)
 		}
+		if d.answered = true; l.Voice.Seconds > 0 && l.contacts[d.person].words < l.worded { // the recording came after the phrases
+			l.repeated(d)
+		}
 	}
 }
 
@@ -258,7 +261,7 @@ func (d due) pauseAfter(h history) time.Duration {
 	switch {
 	case h.last.result == PutOff:
 		return putOffFor
-	case !h.last.result.counts():
+	case !h.last.result.counts(), d.answered && d.way == ByLoudspeaker && h.last.result == Sent:
 		return 0
 	case h.made == 0: // he has answered since, or was told of another village's end
 		return againAfter[api.ByCall]

@@ -180,7 +180,7 @@ func (t *turn) ownWay(d due, waited time.Duration) string {
 			return s.way
 		}
 		if quiet, known := t.quiet[s]; known {
-			silence = min(silence, quiet-activeFor)
+			silence = min(silence, quiet-activeFor-t.roll.orderLasts())
 		}
 	}
 	return ""
@@ -204,7 +204,7 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 			waited = min(waited, quiet)
 		}
 	}
-	return noWay, !d.lackedWay && waited >= noWayAfter+t.clerkAfter
+	return noWay, !d.lackedWay && waited >= noWayAfter+t.clerkAfter+t.roll.orderLasts()
 }
 
 func (t *turn) newTry(d due, way string) Try {

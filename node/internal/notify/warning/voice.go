@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/media"
@@ -41,6 +42,9 @@ func (r *Room) giveVoice(set *alerts.WarningSet, old *book, h alerts.Hash) error
 	set.Voice = alerts.WarningVoice{SHA256: h, Seconds: seconds}
 	return nil
 }
+
+// orderLasts returns how much longer the recording makes a call.
+func (v *versions) orderLasts() time.Duration { return time.Duration(v.Voice.Seconds) * time.Second }
 
 func (v *versions) anyVersion(is func(*alerts.WarningSet) bool) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(v.stood)), is)

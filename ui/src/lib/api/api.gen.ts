@@ -8761,7 +8761,7 @@ export interface WarningDuty {
 export interface WarningPerson {
   answer?: 'got_it' | 'away';
   /**
-   * how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
+   * how the latest try went. heard: the recording played to its end, and he pressed nothing. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
    */
   last?:
     | 'begun'
@@ -8774,7 +8774,8 @@ export interface WarningPerson {
     | 'put_off'
     | 'no_way'
     | 'resting'
-    | 'texted';
+    | 'texted'
+    | 'heard';
   last_at?: string;
   name: string;
   phone?: string;
@@ -8866,7 +8867,7 @@ export interface WarningList {
     [k: string]: string;
   };
   /**
-   * open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
+   * open ones first: real before drill, then those to move, then by level. A desk or auditor gets all that are kept and touch its area; others get those for their villages, until an hour after the end
    */
   warnings: WarningView[];
 }
@@ -8969,6 +8970,10 @@ export interface WarningReplyStep {
   step: 'read' | 'raise';
 }
 export interface WarningRoll {
+  /**
+   * who sent, changed and ended it and when, the oldest first
+   */
+  changes?: Text[];
   /**
    * those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed
    */
