@@ -84,6 +84,7 @@ func (n *Node) assemble(env Environment) error {
 	}
 	n.newPairing()
 	n.newFactors(env)
+	n.access = n.openAccess()
 	n.newBells(env)
 	n.newInputs()
 	if err := n.newBroker(); err != nil {
@@ -146,7 +147,7 @@ func (n *Node) newRooms(env Environment) {
 func (n *Node) newBells(env Environment) {
 	b := bell.New(bell.Config{
 		Self: n.identity.Who, Now: n.peer.Now, Keyring: n.keyring, County: n.county, People: n.people, View: n.view, Door: n.door,
-		PagesOf: n.phoneFinder().PagesOf,
+		PagesOf: n.phoneFinder().PagesOf, Devices: n.access.Devices,
 	})
 	line := lifeline.New(b, n.intake, n.monitor)
 	n.warnings = warning.New(warning.Config{
@@ -269,14 +270,13 @@ func (r rooms) Intake() intake.Intake { return r.intake }
 
 // newWeb makes the API and the screens. Nobody can reach them before serve.
 func (n *Node) newWeb(accessLog staffLog) {
-	admitted := n.openAccess()
 	all := rooms{
 		n.county, n.people, n.view, n.presence, n.attachments, n.door, n.maps, n.reads,
 		admin.New(admin.Config{
 			Peer: n.peer, County: n.county, People: n.people, View: n.view, Archive: n.archive, Attachments: n.attachments, Door: n.door,
 		}),
 		tokens.New(n.identity, n.keyring, n.county),
-		n.newCards(admitted.Devices),
+		n.newCards(n.access.Devices),
 		status.New(status.Config{
 			Self: n.identity.Who, Version: Version(), Records: n.peer, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, County: n.county,
 			View: n.view, Certs: n.certs, Server: n.server, Monitor: n.monitor, Health: n.health.Own, Shortages: n.presence.Shortages,
@@ -287,7 +287,7 @@ func (n *Node) newWeb(accessLog staffLog) {
 	screens, manual := pages()
 	cfg := web.Config{
 		Station: n.station, Demo: n.cfg.Demo, UI: screens, Manual: manual, Now: n.peer.Now, Log: n.log.Named("web"),
-		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: admitted, Text: n.notifier.Modem(),
+		Registry: n.monitor.Metrics(), County: n.identity.County, WebRoot: n.certs.WebRoot, Access: n.access, Text: n.notifier.Modem(),
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases:  n.phrases,
 		Upgrades: n.rollout,

@@ -17,6 +17,7 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/disk"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/access"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
 	"hivemesh/node/internal/county/secondfactor"
@@ -101,6 +102,7 @@ type Node struct {
 	retired     *retirement.Box
 	maintained  *maintenance.Box
 	maintenance *maintenance.Office
+	access      *access.Service
 	accessLog   *accesslog.Log // nil at a village
 
 	demoPhones web.DemoPhones // nil: the modem is not simulated

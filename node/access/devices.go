@@ -1,6 +1,7 @@
 package access
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -39,6 +40,7 @@ type Device struct {
 	Name   string          `json:"name,omitempty"`
 	Issued time.Time       `json:"issued"`
 	Seen   time.Time       `json:"seen_at"`
+	Page   string          `json:"page,omitempty"` // the origin of its pages, under which its key is stored; empty: unknown
 }
 
 // Devices is the list of devices that a station has seen, for people who look up their own and to tell who has joined.
@@ -76,9 +78,14 @@ func OpenDevices(dir string, write Write) (*Devices, error) {
 // stored one. An error means that the list was not saved. Nobody waits for a write that another call has begun: after a
 // power cut all phones of a village sign in at once, and a memory card takes only a few writes a second.
 func (d *Devices) MarkSeen(who alerts.PersonID, c Card, name string, now time.Time) error {
+	return d.MarkSeenFrom("", who, c, name, now)
+}
+
+// MarkSeenFrom is MarkSeen for a page whose origin is known.
+func (d *Devices) MarkSeenFrom(page string, who alerts.PersonID, c Card, name string, now time.Time) error {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	is := Device{Person: who, ID: c.Device, Name: truncateName(name), Issued: c.LetIn().UTC(), Seen: now.UTC().Truncate(seenResolution)}
+	is := Device{Person: who, ID: c.Device, Name: truncateName(name), Page: page, Issued: c.LetIn().UTC(), Seen: now.UTC().Truncate(seenResolution)}
 	if is.Seen.Before(is.Issued) {
 		is.Seen = is.Issued
 	}
@@ -86,9 +93,7 @@ func (d *Devices) MarkSeen(who alerts.PersonID, c Card, name string, now time.Ti
 	canWait := false
 	if k >= 0 {
 		was := d.all[k]
-		if is.Name == "" {
-			is.Name = was.Name
-		}
+		is.Name, is.Page = cmp.Or(is.Name, was.Name), cmp.Or(is.Page, was.Page)
 		if is == was && !d.unsaved {
 			return nil
 		}

@@ -20,6 +20,9 @@ func (rt *router) authenticate(need authLevel, operation string) func(huma.Conte
 		r, _ := humago.Unwrap(ctx)
 		c := &call{arrived: time.Now(), connInfo: connInfoFrom(ctx.Context()), from: clientAddress(r, rt.proxies), cookies: ctx.Header("Cookie")}
 		c.token = rt.site.bearer(ctx.Header("Authorization"), c.cookies)
+		if from := origin(ctx.Header("Origin")); rt.site.addresses().origins[from] {
+			c.page = from
+		}
 		now := rt.now()
 		w, p := rt.sessions.Identify(c.token, now)
 		if w != nil && w.Resident && !residentOperations[operation] {

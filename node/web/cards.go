@@ -94,14 +94,14 @@ func badKey(err error) *api.Problem {
 }
 
 // noteDevice adds a device to the list that its owner sees, and tells the owner's other devices if it was not there yet.
-func (ci *cardIssuer) noteDevice(card access.Card, name string) {
+func (ci *cardIssuer) noteDevice(card access.Card, name, page string) {
 	owner := card.Person
 	if card.Kiosk != "" {
 		owner = api.KioskPerson(card.Kiosk)
 	}
 	same := func(d access.Device) bool { return d.ID == card.Device }
 	known := slices.ContainsFunc(ci.access.Devices.Of(owner), same)
-	logNotSaved(ci.log, ci.access.Devices.MarkSeen(owner, card, name, ci.now()))
+	logNotSaved(ci.log, ci.access.Devices.MarkSeenFrom(page, owner, card, name, ci.now()))
 	if !known {
 		ci.sockets.TellOfNewDevices(owner, ci.access.Devices.Of(owner))
 	}

@@ -137,7 +137,7 @@ func TestEveryFrameIsDescribed(t *testing.T) {
 		v.act("hancun-post", v.signIn("hancun-post", "dispatcher"), taken.Incident, `{"kind":"stood_down"}`)
 		v.at("hancun-post").county.tellStations()
 		carded := v.listenWith("xinzhuang", v.claim("xinzhuang", session.Claims{Person: "worker", Method: api.AuthCard, Since: 1}), "d2")
-		v.ports["xinzhuang"].server.enrolment.cards.noteDevice(access.Card{Person: "worker", Device: "new", Issued: time.Now().UnixMilli()}, "手机")
+		v.ports["xinzhuang"].server.enrolment.cards.noteDevice(access.Card{Person: "worker", Device: "new", Issued: time.Now().UnixMilli()}, "手机", "")
 		sealed := v.raise("xinzhuang", v.signIn("xinzhuang", "villager"), `{"category":"domestic_violence","place":{"lon":116.5,"lat":39.32}}`)
 		outdated := v.connect("xinzhuang", "volunteer", "d3", `"shows":["`+string(sealed.Incident)+`"]`)
 		patched := v.dial("hancun-post", nil, "hive.v4")

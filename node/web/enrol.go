@@ -141,7 +141,7 @@ func (s *enrolServer) enrol(ctx context.Context, c *call, in *enrolInput) (*enro
 
 // enrolDevice issues a card for the device's key, and opens its session.
 func (s *enrolServer) enrolDevice(ctx context.Context, c *call, i access.Invitation, key []byte, name string) (*sessionOutput, string, error) {
-	card, text, err := s.redeemForDevice(ctx, i, key, name)
+	card, text, err := s.redeemForDevice(ctx, i, key, name, c.page)
 	if err != nil {
 		return nil, "", err
 	}
@@ -151,7 +151,7 @@ func (s *enrolServer) enrolDevice(ctx context.Context, c *call, i access.Invitat
 
 // redeemForDevice issues a card for the device's key. It redeems the invitation first, which returns the time of first
 // use: a repeated request gets the same card.
-func (s *enrolServer) redeemForDevice(ctx context.Context, i access.Invitation, key []byte, name string) (card access.Card, text string, err error) {
+func (s *enrolServer) redeemForDevice(ctx context.Context, i access.Invitation, key []byte, name, page string) (card access.Card, text string, err error) {
 	device, err := access.DeviceID(key)
 	if err != nil {
 		return card, "", badKey(err)
@@ -176,7 +176,7 @@ func (s *enrolServer) redeemForDevice(ctx context.Context, i access.Invitation, 
 	logNotSaved(s.log, err)
 	if card, text, err = s.cards.newCard(person, kiosk, key, at); err == nil {
 		s.cards.sources.ListCard(card)
-		s.cards.noteDevice(card, strings.TrimSpace(name))
+		s.cards.noteDevice(card, strings.TrimSpace(name), page)
 	}
 	return card, text, err
 }

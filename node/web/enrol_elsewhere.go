@@ -126,7 +126,7 @@ func (s *enrolServer) enrolAt(ctx context.Context, c *call, inviter alerts.Stati
 	if err != nil {
 		return nil, err
 	}
-	s.cards.noteDevice(card, strings.TrimSpace(f.Device))
+	s.cards.noteDevice(card, strings.TrimSpace(f.Device), c.page)
 	out := &enrolOutput{SetCookie: opened.SetCookie}
 	out.Body.Card, out.Body.Session = a.Card, opened.Body
 	return out, nil
@@ -159,7 +159,7 @@ func (s *enrolServer) useInvitationFrom(from alerts.StationID, request []byte) (
 	}
 	a.Person, a.Until = i.Person, i.Until
 	if len(ask.Key) > 0 {
-		_, a.Card, err = s.redeemForDevice(context.Background(), i, ask.Key, ask.Device)
+		_, a.Card, err = s.redeemForDevice(context.Background(), i, ask.Key, ask.Device, "")
 	}
 	return a, err
 }

@@ -37,6 +37,7 @@ type call struct {
 	token   string // as sent, valid or not
 	visit   string // the secret that a kiosk's sign-in names
 	cookies string
+	page    string    // the Origin, if it is a station's
 	arrived time.Time // when its header was read
 
 	newDevice bool // it has signed in with a card that this station had not seen

@@ -238,7 +238,7 @@ func (s *sessionServer) signInCard(c *call, f *api.SignInForm) (*sessionOutput, 
 		return nil, err
 	}
 	c.newDevice = !slices.ContainsFunc(s.access.Devices.Of(card.Person), func(d access.Device) bool { return d.ID == card.Device })
-	s.cards.noteDevice(card, "")
+	s.cards.noteDevice(card, "", c.page)
 	out.Body.Card, err = s.cards.renewCard(card)
 	return out, err
 }

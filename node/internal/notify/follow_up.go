@@ -188,7 +188,7 @@ func (n *Notifier) correctLocked(i *alerts.Incident, l *ladder, at *presence.Whe
 	for _, w := range ways {
 		o := n.followUpText(w, l, correctionKey)
 		if o.Text, o.Key = notice.Correction()+"。", correctionKey+revision; !isPlace(l.Person) {
-			o.Text += n.bell.Link(who.Home, i.ID)
+			o.Text += n.bell.Link(who.Subject, i.ID)
 		}
 		n.tellOnceLocked(w, o, func() bool { return l.OverAt.IsZero() && l.Title == notice.Title() })
 	}

@@ -11,6 +11,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/harness/roomtest"
 	"hivemesh/node/internal/harness/roomtest/lower"
@@ -69,7 +70,7 @@ func newPost(t *testing.T, self alerts.StationID) *post {
 	p.presence = presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: p.Monitor})
 	p.bell = bell.New(bell.Config{
 		Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
-		PagesOf: func(alerts.StationID) string { return "https://post.example" },
+		Devices: new(access.Devices), PagesOf: func(alerts.StationID, bool) string { return "https://post.example" },
 	})
 	t.Cleanup(func() { _ = p.notifier.Close() })
 	return p

@@ -29,7 +29,7 @@ func (n *Notifier) summonsTextLocked(way string, i *alerts.Incident, l *ladder, 
 	case api.ByCall:
 		return spoken.Replace(head) + pressKey
 	case api.ByWebhook:
-		return head + notice.Advice + openPage + n.bell.Link(s.who.Home, i.ID)
+		return head + notice.Advice + openPage + n.bell.Link(s.who.Subject, i.ID)
 	}
 	if utf8.RuneCountInString(notice.Advice) <= maxAdvice {
 		head += notice.Advice
@@ -38,5 +38,5 @@ func (n *Notifier) summonsTextLocked(way string, i *alerts.Incident, l *ladder, 
 	if n.giveCodeLocked(l); len(n.openFor(n.numberOf(l.Person), l)) > 1 {
 		code = fmt.Sprint(l.Code)
 	}
-	return fmt.Sprintf("%s回%s1我去，回%s2去不了。%s", head, code, code, n.bell.Link(s.who.Home, i.ID))
+	return fmt.Sprintf("%s回%s1我去，回%s2去不了。%s", head, code, code, n.bell.Link(s.who.Subject, i.ID))
 }

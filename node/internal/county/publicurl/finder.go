@@ -26,12 +26,16 @@ type Finder struct {
 // StationsFor is Choose for a station, and says whether they are on the internet. Gossip's hints are kept on disk, so that it also
 // knows posts that have been down since this station started.
 func (f Finder) StationsFor(id alerts.StationID) (ids []alerts.StationID, public bool) {
+	return f.stationsFor(id, false)
+}
+
+func (f Finder) stationsFor(id alerts.StationID, postsOnly bool) (ids []alerts.StationID, public bool) {
 	cell := f.CellOf(id)
 	listed := f.Entry(id)
 	home, posts := Station{ID: id, Township: listed.Township, Place: listed.Place}, []Station(nil)
 	for _, m := range f.Members() {
 		kind, _ := f.Keyring.Kind(m.Station)
-		if m.Station == id {
+		if m.Station == id && !postsOnly {
 			home = f.station(m, kind, cell)
 		}
 		if kind.Trusted() {
@@ -46,8 +50,9 @@ func (f Finder) StationsFor(id alerts.StationID) (ids []alerts.StationID, public
 
 // PagesOf returns the address of the first of StationsFor, whether it is up or not: a phone's key is stored under the address at
 // which it enrolled, and its page changes station by itself. Without any it is the home station's own, or "".
-func (f Finder) PagesOf(home alerts.StationID) string {
-	ids, _ := f.StationsFor(home)
+// postsOnly is for somebody who has not enrolled at his village's box.
+func (f Finder) PagesOf(home alerts.StationID, postsOnly bool) string {
+	ids, _ := f.stationsFor(home, postsOnly)
 	ids = append(ids, home)
 	for _, m := range f.Members() {
 		if m.Station == ids[0] {

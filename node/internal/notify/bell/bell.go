@@ -6,6 +6,7 @@
 package bell
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -19,6 +20,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/access"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
 	"hivemesh/node/internal/county/rights"
@@ -43,7 +45,8 @@ type Config struct {
 	View    *view.View
 	Door    *submit.Door
 	// PagesOf returns the address at which the people of a home station open their pages, or "".
-	PagesOf func(home alerts.StationID) string
+	PagesOf func(home alerts.StationID, postsOnly bool) string
+	Devices *access.Devices
 }
 
 // Bell is one station's. Its users reach the rooms below through it.
@@ -51,8 +54,14 @@ type Bell struct {
 	Config
 
 	mu      sync.Mutex
-	pages   map[alerts.StationID]string // cache of PagesOf
+	pages   map[pagesKey]string        // cache of PagesOf
+	origins map[alerts.PersonID]string // of the pages of those who have a device in Devices
 	pagesAt time.Time
+}
+
+type pagesKey struct {
+	home      alerts.StationID
+	postsOnly bool // his own station has never seen him, so he has not enrolled there
 }
 
 // New returns the bell of a station.
@@ -237,33 +246,37 @@ func (b *Bell) Answer(ctx context.Context, who alerts.Listener, i *alerts.Incide
 	return err
 }
 
-// Link returns the address that opens an incident on the page of somebody whose home is a station; "": there is none. It signs
-// nobody in.
-func (b *Bell) Link(home alerts.StationID, in alerts.IncidentID) string {
-	return b.link(home, "/patrol#"+alerts.Number(in))
+// Link returns the address that opens an incident on somebody's page; "": there is none. It signs nobody in.
+func (b *Bell) Link(who alerts.Subject, in alerts.IncidentID) string {
+	return b.link(who, "/patrol#"+alerts.Number(in))
 }
 
 // PatrolLink is like Link, for the first page.
-func (b *Bell) PatrolLink(home alerts.StationID) string { return b.link(home, "/patrol") }
+func (b *Bell) PatrolLink(who alerts.Subject) string { return b.link(who, "/patrol") }
 
 // StationsLink is like Link, for the admins' page of stations.
-func (b *Bell) StationsLink(home alerts.StationID) string { return b.link(home, "/admin#health.tab") }
+func (b *Bell) StationsLink(who alerts.Subject) string { return b.link(who, "/admin#health.tab") }
 
-func (b *Bell) link(home alerts.StationID, path string) string {
+// link prefers the origin from which his latest device came here: a browser has his key under no other.
+func (b *Bell) link(who alerts.Subject, path string) string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if time.Since(b.pagesAt) > pagesKeptFor {
-		b.pages, b.pagesAt = map[alerts.StationID]string{}, time.Now()
+		b.pages, b.origins, b.pagesAt = map[pagesKey]string{}, map[alerts.PersonID]string{}, time.Now()
+		devices, _ := b.Devices.All()
+		for _, d := range devices {
+			b.origins[d.Person] = cmp.Or(d.Page, b.origins[d.Person])
+		}
 	}
-	url, known := b.pages[home]
-	if !known {
-		url = strings.TrimSuffix(b.PagesOf(home), "/")
-		b.pages[home] = url
+	origin, seen := b.origins[who.Person]
+	key := pagesKey{who.Home, !seen && b.County.CurrentHome(who.Home) == b.Self.Station}
+	if _, known := b.pages[key]; !known {
+		b.pages[key] = strings.TrimSuffix(cmp.Or(b.PagesOf(key.home, key.postsOnly), b.PagesOf(b.Self.Station, false)), "/")
 	}
-	if url == "" {
-		return ""
+	if url := cmp.Or(origin, b.pages[key]); url != "" {
+		return url + path
 	}
-	return url + path
+	return ""
 }
 
 // IsLandline reports whether a plain number takes no texts: it has an area code, or is a local one of seven or eight digits.

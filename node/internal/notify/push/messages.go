@@ -130,7 +130,7 @@ func (p *Pusher) summonsMessage(i *alerts.Incident, s *subscriber, summons alert
 		Priority: priorityOf(i, summons), Actions: p.actions(i, s, summons),
 	}
 	if m.Priority == sounds && bell.IsSmall(p.bell.County.Rules(), i) {
-		m.ID, m.Click = messageID(s.who.Person, madeIn(i, summons.Event), bell.Key(summons)), p.bell.Link(s.who.Home, i.ID)
+		m.ID, m.Click = messageID(s.who.Person, madeIn(i, summons.Event), bell.Key(summons)), p.bell.Link(s.who.Subject, i.ID)
 	}
 	return m
 }
@@ -193,7 +193,7 @@ func (p *Pusher) actions(i *alerts.Incident, s *subscriber, summons alerts.Summo
 }
 
 func (p *Pusher) viewAction(i *alerts.Incident, s *subscriber) []ntfy.Action {
-	if link := p.bell.Link(s.who.Home, i.ID); link != "" {
+	if link := p.bell.Link(s.who.Subject, i.ID); link != "" {
 		return []ntfy.Action{{Label: "查看", Path: link, View: true}}
 	}
 	return nil

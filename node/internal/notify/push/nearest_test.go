@@ -55,7 +55,7 @@ func TestTheNearestArePushedFirst(t *testing.T) {
 			p.subscribesAt(metres, func() { rung <- metres })
 		}
 		// Finding the link outlasts the bell's cache of it, so each message is written before the next is made.
-		p.pusher.bell.PagesOf = func(alerts.StationID) string { time.Sleep(time.Minute); return pages }
+		p.pusher.bell.PagesOf = func(alerts.StationID, bool) string { time.Sleep(time.Minute); return pages }
 		p.Raise(alerts.Raised{Category: "fire"})
 		time.Sleep(time.Duration(len(distances)+1) * time.Minute)
 		var order []int

@@ -14,6 +14,7 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county/tokens"
 	"hivemesh/node/internal/harness/roomtest"
@@ -56,7 +57,7 @@ func (p *post) startPusher() *Pusher {
 	tracker := presence.New(presence.Config{Self: p.Identity.Who, Peer: p, County: p.County, People: p.People, View: p.View, Monitor: metrics})
 	b := bell.New(bell.Config{
 		Self: p.Identity.Who, Now: time.Now, Keyring: p.Keyring, County: p.County, People: p.People, View: p.View, Door: p.Door,
-		PagesOf: func(alerts.StationID) string { return pages },
+		Devices: new(access.Devices), PagesOf: func(alerts.StationID, bool) string { return pages },
 	})
 	pusher := New(Config{
 		Secret: tokens.Secret(p.Identity, "buttons"), Peer: p, Monitor: metrics, Presence: tracker, Bell: b,

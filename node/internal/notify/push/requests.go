@@ -145,10 +145,10 @@ func (r *requester) messages(k ntfy.Key, who alerts.Subject, requests []bell.Req
 			notice := r.bell.NoticeOf(q.Incident)
 			m := ntfy.Message{
 				ID: id, Time: now, Title: notice.Asking(q.Reason), Text: requestText(q, len(requests)),
-				Priority: requestPriority(now), Click: r.bell.Link(who.Home, q.Incident.ID), Sequence: had.slot,
+				Priority: requestPriority(now), Click: r.bell.Link(who, q.Incident.ID), Sequence: had.slot,
 			}
 			if q.Reason == bell.Trouble {
-				m.Text, m.Click = notice.Advice+"点开看是哪些站点、什么原因。", r.bell.StationsLink(who.Home)
+				m.Text, m.Click = notice.Advice+"点开看是哪些站点、什么原因。", r.bell.StationsLink(who)
 			}
 			ph.requests[id] = pushedRequest{had.slot, q.Since, q.Incident.ID, q.Upon, m.Title}
 			out = append(out, m)

@@ -1,7 +1,6 @@
 package warning
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -28,9 +27,9 @@ func (b *book) headline() string {
 	return title(b.Terms)
 }
 
-// linkFor returns the address of a person's page, or else of this station's.
+// linkFor returns the address of a person's page.
 func (r *Room) linkFor(p *person) string {
-	return cmp.Or(r.bell.PatrolLink(p.home), r.bell.PatrolLink(r.bell.Self.Station))
+	return r.bell.PatrolLink(alerts.Subject{Person: p.id, Home: p.home})
 }
 
 func clock(at time.Time) string { return at.In(alerts.ChinaTime).Format("1月2日15:04") }
