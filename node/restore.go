@@ -28,6 +28,7 @@ import (
 	"hivemesh/node/internal/fleet/backup"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/incident/submit"
+	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/web"
 )
 
@@ -44,7 +45,7 @@ func RestoreSnapshot(from io.Reader, dir string, erased ...web.ErasureView) (Sna
 // RestoreBackup restores a station from its backups, under its old id; see Restore. The caller must keep other processes
 // out of the directory.
 func RestoreBackup(ctx context.Context, r Restore) (Restored, error) {
-	var held []HeldIncident
+	var report SnapshotReport
 	out, err := r.Run(ctx, func(from io.Reader, dir string, orders []alerts.Event) (map[alerts.Hash]bool, error) {
 		if dir == "" {
 			return nil, checkSnapshot(from)
@@ -53,10 +54,10 @@ func RestoreBackup(ctx context.Context, r Restore) (Restored, error) {
 		_, err := os.Stat(filepath.Join(dir, people.RestoredFile))
 		s.hasRegisters = err == nil
 		_, err = s.restore(from, dir)
-		held = s.report.Held
+		report = s.report
 		return s.orders.Photos(), err
 	})
-	out.Held = held
+	out.Held, out.HeldWarnings = report.Held, report.HeldWarnings
 	return out, err
 }
 
@@ -227,7 +228,12 @@ func (r *restorer) holdOpen() error {
 	listed := map[alerts.IncidentID]bool{} // two cells have one that migrates
 	for _, c := range r.cells {
 		var held []*alerts.Incident
-		c.Read(func(s *alerts.State) { held, err = submit.HoldRestored(r.id, rules, s, r.set) })
+		c.Read(func(s *alerts.State) {
+			marks := warning.HoldMarks(s, r.set.List(s.Cell), time.Now())
+			r.report.HeldWarnings += len(marks)
+			held, err = submit.HoldRestored(r.id, rules, s, r.set)
+			err = errors.Join(err, submit.PutMarks(r.id, r.set, marks))
+		})
 		if err != nil {
 			return err
 		}

@@ -148,8 +148,9 @@ type SnapshotReport struct {
 	Attachments int `json:"attachments"` // documents with what people wrote of incidents
 	Erasures    int `json:"erasures"`    // orders to erase that the record has
 
-	Later []api.ErasureView `json:"later,omitempty"` // those that were given after it was made, of the list that came with it
-	Held  []HeldIncident    `json:"held,omitempty"`  // after a restore: what waits for a dispatcher
+	Later        []api.ErasureView `json:"later,omitempty"` // those that were given after it was made, of the list that came with it
+	Held         []HeldIncident    `json:"held,omitempty"`  // after a restore: what waits for a dispatcher
+	HeldWarnings int               `json:"held_warnings,omitempty"`
 }
 
 // SnapshotCellReport describes one cell in a snapshot.

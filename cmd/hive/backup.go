@@ -156,14 +156,18 @@ func (c restoreBackupCmd) Run(ctx context.Context, to console) error {
 		for _, lack := range r.Lacks {
 			fmt.Fprintln(to.out, say("注意：%s。", "NOTE: %s.", lack))
 		}
-		printHeld(to, r.Held)
+		printHeld(to, r.Held, r.HeldWarnings)
 		fmt.Fprintln(to.out, say("已恢复。请让本机使用原来的地址，把密钥带离本机，然后启动：\n    systemctl restart hive    或    hive serve --config %s",
 			"Restored. Give this machine the old address, take the key off it, and start the station:\n    systemctl restart hive    or    hive serve --config %s", filepath.Join(c.Dir, node.ConfigFile)))
 	})
 }
 
-// printHeld lists the incidents that wait for a dispatcher after a restore.
-func printHeld(to console, held []node.HeldIncident) {
+// printHeld lists what waits for a dispatcher after a restore.
+func printHeld(to console, held []node.HeldIncident, warnings int) {
+	if warnings > 0 {
+		fmt.Fprintln(to.out, say("\n备份里有 %d 条预警还没有解除。它们已暂停，不会呼叫任何人。请调度员在调度台核实，再点“继续呼叫”或解除。",
+			"\nWarnings that were open in the backup: %d. They are held, and call nobody. A dispatcher lets each go on or ends it.", warnings))
+	}
 	if len(held) == 0 {
 		return
 	}

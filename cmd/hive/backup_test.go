@@ -84,8 +84,8 @@ func TestARestoreListsWhatItHolds(t *testing.T) {
 	printHeld(console{&out, &out}, []node.HeldIncident{
 		{Incident: "00000001-0000-4000-8000-000000000000", RaisedAt: at, Category: "fire", Alarm: true, Timers: 2},
 		{Incident: "00000002-0000-4000-8000-000000000000", RaisedAt: at, Support: true},
-	})
-	for _, want := range []string{`0000 0001 +2026-03-02 02:30:00 +fire +alarm, timers: 2`, `0000 0002 .* police matter +call for support`} {
+	}, 3)
+	for _, want := range []string{`0000 0001 +2026-03-02 02:30:00 +fire +alarm, timers: 2`, `0000 0002 .* police matter +call for support`, `Warnings .*: 3\. They are held`} {
 		if !regexp.MustCompile(want).MatchString(out.String()) {
 			t.Errorf("no line matches %q:\n%s", want, out.String())
 		}

@@ -226,7 +226,7 @@ func (c restoreRecordCmd) Run(to console) error {
 		fmt.Fprintln(to.out, say("\n%s 之后下的删除令不在这个文件里，请用 hive erase 重新执行。",
 			"\nOrders to erase that were given after %s are not in this file: repeat them with hive erase.", report.At.Format("2006-01-02 15:04:05")))
 	}
-	printHeld(to, report.Held)
+	printHeld(to, report.Held, report.HeldWarnings)
 	fmt.Fprintln(to.out, say("\n已恢复。启动本站：%s", "\nrestored; run it:     %s", startCommand(c.Dir)))
 	return nil
 }

@@ -8,6 +8,7 @@ var codesInChinese = map[string]string{
 	// Warnings.
 	"unknown_warning": "本站没有这条预警：它可能还没传到，或已过了保存期。请刷新页面",
 	"warning_changed": "这条预警刚刚更新过。请看过新的内容再操作",
+	"doors_elsewhere": "这个站点没有本村要上门叫的名单。请连上派出所或本村的站点再看，或打给乡里问",
 	"warning_over":    "这条预警已经解除或到期。险情还在的话，请重新发一条",
 
 	// Any request.

@@ -24,6 +24,7 @@ type WarningView struct {
 	Voice       alerts.WarningVoice `json:"voice,omitzero" doc:"for desks: the recording that calls and loudspeakers play"`
 	IssuedAt    time.Time           `json:"issued_at"`
 	ChangedAt   time.Time           `json:"changed_at" doc:"when it was last updated, or ended"`
+	Held        bool                `json:"held,omitempty" doc:"it was open in a restored backup, and calls nobody until a desk changes it, or takes the step call_again"`
 	Provisional bool                `json:"provisional,omitempty" doc:"this version is not on the record yet"`
 	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks: the villages of their area"`
 	MayChange   bool                `json:"may_change,omitempty" doc:"it is open, and all its villages are in this desk's area"`
@@ -66,10 +67,11 @@ type WarningDuty struct {
 
 // DutyVillage is a village of a responsible person.
 type DutyVillage struct {
-	ID      string          `json:"id"`
-	Name    string          `json:"name"`
-	Numbers *WarningNumbers `json:"numbers,omitempty"`
-	Doors   int             `json:"doors,omitempty" doc:"how many households GET /v1/warnings/{id}/doors lists"`
+	ID         string          `json:"id"`
+	Name       string          `json:"name"`
+	Numbers    *WarningNumbers `json:"numbers,omitempty"`
+	Doors      int             `json:"doors,omitempty" doc:"how many households GET /v1/warnings/{id}/doors lists"`
+	LacksDoors bool            `json:"lacks_doors,omitempty" doc:"this station does not know all of them; a post does"`
 }
 
 // WarningNumbers is a village's latest three numbers.

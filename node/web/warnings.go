@@ -104,7 +104,8 @@ func (s warningServer) routes(r *router) {
 	add(r, signedIn, withDoc(post(one+"/replies", "take-warning-reply", "Mark a village's reply as read, or make an incident of it", 200, tag), desk),
 		withWarnings(s, s.reply))
 	add(r, signedIn, withDoc(get(one+"/doors", "warning-doors", "List a village's lifeline households", tag),
-		"For the village's cadres and grid leaders, while a real warning to move is open. Each reading is recorded."), withWarnings(s, s.doors))
+		"For the village's cadres and grid leaders, while a real warning to move is open. Each reading is recorded. "+
+			"Where the village has lacks_doors, the list is incomplete, and an empty one is refused."), withWarnings(s, s.doors))
 }
 
 func (s warningServer) list(_ context.Context, who alerts.Subject, in *listWarningsInput) (api.WarningList, error) {

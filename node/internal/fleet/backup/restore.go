@@ -45,6 +45,8 @@ type Restored struct {
 	Held     []Held           `json:"held,omitempty"`  // only with Restore.OthersGone
 	Lacks    []alerts.Text    `json:"lacks,omitempty"` // what the station needs of this machine and does not find
 
+	HeldWarnings int `json:"held_warnings,omitempty"` // as Held
+
 	// ReleaseKey is the old machine's public release key, if it had one. The station's user wrote it into the backup, and
 	// whoever chooses that key runs programs as root: it is for root to compare, and is installed by nothing here.
 	ReleaseKey string `json:"release_key,omitempty"`

@@ -15,21 +15,29 @@ func HoldRestored(id *trust.Identity, rules *alerts.Rules, s *alerts.State, set 
 	now := time.Now()
 	for _, i := range openIncidents(rules, s, set.List(s.Cell), now) {
 		marks := i.HoldMarks(now)
-		for _, e := range marks {
-			e.Station, e.At = id.Station, now.UTC()
-			if e, err = id.Sign(e); err == nil {
-				kept, _ := set.Put(e)
-				err = <-kept
-			}
-			if err != nil {
-				return nil, fmt.Errorf("hold incident %s: %w", i.ID, err)
-			}
+		if err := PutMarks(id, set, marks); err != nil {
+			return nil, err
 		}
 		if len(marks) > 0 {
 			held = append(held, i)
 		}
 	}
 	return held, nil
+}
+
+// PutMarks signs the marks of a hold, and stores them in the pending set.
+func PutMarks(id *trust.Identity, set *pending.Set, marks []alerts.Event) (err error) {
+	for _, e := range marks {
+		e.Station, e.At = id.Station, time.Now().UTC()
+		if e, err = id.Sign(e); err == nil {
+			kept, _ := set.Put(e)
+			err = <-kept
+		}
+		if err != nil {
+			return fmt.Errorf("hold what was open: %w", err)
+		}
+	}
+	return nil
 }
 
 // openIncidents returns a cell's open incidents with their pending events and merged incidents. The registers are not loaded,

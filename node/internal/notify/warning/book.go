@@ -114,6 +114,7 @@ func group(d *alerts.Directory, pending map[alerts.Hash]alerts.Event) map[string
 type book struct {
 	versions
 	from mark
+	held bool // a restore has marked this version
 
 	said     map[answerKey]said
 	lastSaid map[alerts.PersonID]time.Time
@@ -259,6 +260,10 @@ func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
 		b.texted[t.Person] = true
 	}
 	if b.isVoid(e) {
+		return
+	}
+	if t.Person == holdMark {
+		b.held = b.held || round == b.Version
 		return
 	}
 	if round != b.Round {

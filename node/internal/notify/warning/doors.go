@@ -26,6 +26,10 @@ func (r *Room) Doors(ctx context.Context, who alerts.Subject, id, village string
 	if !r.showsDoors(b) {
 		return nil, problem(http.StatusForbidden, "forbidden", "households are shown only during a real warning to move", "", "只有真的要转移时，才能看要上门的人家")
 	}
+	if e.lacksDoors && len(e.doors) == 0 {
+		return nil, api.NewProblem(http.StatusConflict, "doors_elsewhere", "this station does not have the village's households",
+			"open the page at the police post or at the village's own box, or ring the township")
+	}
 	out := []api.WarningDoor{}
 	for _, household := range e.doors {
 		if err := r.cfg.Reads.RecordRead(ctx, who, alerts.EntryRead{Person: household, Why: alerts.ReadWarning}); err != nil {

@@ -38,10 +38,11 @@ type plan struct {
 
 type village struct {
 	api.WarningVillage
-	place    alerts.Place // for the bounds of a desk's role
-	stations []alerts.StationID
-	people   []*person         // cadres first
-	doors    []alerts.PersonID // lifelines, where this station holds them
+	place      alerts.Place // for the bounds of a desk's role
+	stations   []alerts.StationID
+	people     []*person         // cadres first
+	doors      []alerts.PersonID // lifelines, where this station holds them
+	lacksDoors bool              // it does not hold the contacts of all who live there
 }
 
 type person struct {
@@ -82,8 +83,12 @@ func newPlan(b *bell.Bell, territory *alerts.Territory, listed []alerts.ListedSt
 	}
 	now := b.Now()
 	for _, who := range b.People.People() {
-		contact, _ := b.People.Contact(who.ID)
-		if v := p.around[who.Home]; v != nil && contact.Lifeline() != "" {
+		contact, held := b.People.Contact(who.ID)
+		switch v := p.around[who.Home]; {
+		case v == nil:
+		case !held:
+			v.lacksDoors = true
+		case contact.Lifeline() != "":
 			v.doors = append(v.doors, who.ID)
 		}
 		for _, g := range grantsOf(b, who, now) {

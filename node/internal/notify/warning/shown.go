@@ -44,7 +44,7 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		ID: one.Warning, Version: one.Version, Asked: one.Asked, Terms: one.Terms, State: one.state(now), IssuedAt: one.issuedAt,
 		ChangedAt: one.changedAt, Provisional: one.pending[one.Version] != nil,
 	}
-	v.Terms.Villages = nil
+	v.Terms.Villages, v.Held = nil, one.held && one.open(now)
 	if own := inAreaOf(who, entries); len(own) > 0 {
 		v.Tally, v.MayChange = tally(own), one.open(now) && len(own) == len(entries)
 		v.Conflict, v.Voice = r.shownConflict(one, own), one.Voice
@@ -111,7 +111,7 @@ func (r *Room) shownDuty(one roll, d duty) *api.WarningDuty {
 	for _, e := range d.own {
 		v := api.DutyVillage{ID: e.id, Name: e.Name, Numbers: r.shownNumbers(one.book, e.id)}
 		if r.showsDoors(one.book) {
-			v.Doors = len(e.doors)
+			v.Doors, v.LacksDoors = len(e.doors), e.lacksDoors
 		}
 		out.Villages = append(out.Villages, v)
 		if of := one.plan.townships[e.Township]; len(of) > 0 && of[0].number != "" {

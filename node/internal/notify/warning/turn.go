@@ -42,7 +42,7 @@ type slot struct {
 func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningTry) {
 	t := c.newTurn(r, ways)
 	hasWay := len(c.underWay) > 0 || slices.Max(slices.Collect(maps.Values(t.room))) > 0
-	if !hasWay && !c.bell.Self.Kind.Trusted() {
+	if r.held || !hasWay && !c.bell.Self.Kind.Trusted() {
 		return nil, nil
 	}
 	l := ladder{roll: r, age: t.ageOf, lost: t.lost}

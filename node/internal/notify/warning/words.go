@@ -74,7 +74,7 @@ func (r *Room) Notices() func(alerts.PersonID) []Notice {
 	now := r.bell.Now()
 	var rolls []roll
 	for _, b := range r.current() {
-		if b.open(now) || b.Ended {
+		if b.open(now) && !b.held || b.Ended {
 			rolls = append(rolls, r.rollOf(b))
 		}
 	}

@@ -4326,6 +4326,10 @@ export interface DutyVillage {
    */
   doors?: number;
   id: string;
+  /**
+   * this station does not know all of them; a post does
+   */
+  lacks_doors?: boolean;
   name: string;
   numbers?: WarningNumbers;
 }
@@ -8849,6 +8853,10 @@ export interface WarningView {
    */
   changed_at: string;
   conflict?: WarningConflict;
+  /**
+   * it was open in a restored backup, and calls nobody until a desk changes it, or takes the step call_again
+   */
+  held?: boolean;
   id: string;
   issued_at: string;
   /**
