@@ -1,19 +1,22 @@
 <script lang="ts">
   import type { WarningView } from '../lib/api/api';
-  import { adviceWords, issuedWords, untilWords, warningHeadline } from '../words/warning';
+  import { adviceWords, holdsWords, issuedWords, untilWords, warningHeadline } from '../words/warning';
   import { say } from '../words/words.svelte';
   import DrillMark from './DrillMark.svelte';
 
-  // A warning on a first page, as a button that opens all of it. full: there is room for its issuer and times. more: how many others it opens.
-  const { warning: w, open, full = false, more = 0 }: { warning: WarningView; open: () => void; full?: boolean; more?: number } = $props();
+  // A warning on a first page, as a button that opens all of it. full: there is room for its issuer and times. It then stands for all.
+  const { warning: w, all, open, full = false }: { warning: WarningView; all: WarningView[]; open: () => void; full?: boolean } = $props();
+
+  const more = $derived(full ? all.filter((other) => other.id !== w.id && other.state === 'open').length : 0);
+  const holds = $derived(holdsWords(w, all));
 </script>
 
 <button type="button" class="tile warning warned-{w.terms.level}" class:open={w.state === 'open'} class:full onclick={open}>
   <span class="head">{#if w.terms.drill}<DrillMark />{/if}<strong>{warningHeadline(w)}</strong> {more ? `+${more}` : ''} {full ? say('warned.whole') : ''} ›</span>
   {#if w.state === 'open'}
     <span class="advice">{adviceWords(w.terms)}</span>
-    {#if full}<small>{untilWords(w)} · {issuedWords(w)}</small>{/if}
-  {/if}
+    {#if w.held}<small>{say('held.tag')}</small>{:else if full}<small>{issuedWords(w)} · {untilWords(w)}</small>{/if}
+  {:else if holds}<b>{holds}</b>{/if}
 </button>
 
 <style>

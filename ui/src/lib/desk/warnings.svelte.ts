@@ -21,7 +21,7 @@ export const isCurrent = (w: WarningView): boolean =>
 
 /** One tone for each open warning, and another when it calls the person. It does not repeat, so it is never taken for an alarm's. */
 export const warningChimes = (list: WarningView[]): [string, Tone][] =>
-  list.filter((w) => w.state === 'open').map((w) => [`warning/${w.id}/${w.asked}/${Boolean(w.mine)}`, 'announced']);
+  list.filter((w) => w.state === 'open' && !w.held).map((w) => [`warning/${w.id}/${w.asked}/${Boolean(w.mine)}`, 'announced']);
 
 /**
  * Warnings keeps the warnings (预警) that a person may see up to date. It keeps them when the link is lost, and is empty at an older

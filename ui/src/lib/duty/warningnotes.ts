@@ -11,8 +11,8 @@ export type OwnAnswer = 'got_it' | 'away';
 export interface WarningNote {
   /** When it was last touched, by the device's clock. */
   at: number;
-  /** An answer that no station has taken yet. */
-  answer?: { answer: OwnAnswer; version: number; asked: number } | undefined;
+  /** An answer that no station has taken yet, with the version and wording that were on the screen. */
+  answer?: { answer: OwnAnswer; version: number; asked: number; wording?: string } | undefined;
   /** Numbers that no station has taken yet, with when they were given by the device's clock. */
   unsent: Record<string, (Counts & { given: number }) | undefined>;
   typed: Record<string, Typed | undefined>;

@@ -46,7 +46,7 @@
   <Forms {desk} {visit} {page} {warnings}>
     <section>
       {#if warnings[0]}
-        <WarningTile warning={warnings[0]} more={warnings.length - 1} full open={() => visit.go({ at: 'warning' })} />
+        <WarningTile warning={warnings[0]} all={warnings} full open={() => visit.go({ at: 'warning' })} />
       {:else}
         <div>
           <h2>{say('kiosk.choose')}</h2>

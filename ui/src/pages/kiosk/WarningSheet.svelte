@@ -2,7 +2,7 @@
   import type { WarningView } from '../../lib/api/api';
   import DrillMark from '../../parts/DrillMark.svelte';
   import WarningLevel from '../../parts/WarningLevel.svelte';
-  import { adviceWords, issuedWords, untilWords, warningKind } from '../../words/warning';
+  import { adviceWords, holdsWords, issuedWords, untilWords, warningKind } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import Sheet from './Sheet.svelte';
 
@@ -15,7 +15,8 @@
     <article>
       <h3>{#if w.terms.drill}<DrillMark />{/if} <WarningLevel level={w.terms.level} /> {warningKind(w.terms)}</h3>
       {#if w.state === 'open'}<p class="advice">{adviceWords(w.terms)}</p>{/if}
-      <p>{untilWords(w)}</p>
+      <p>{w.held ? say('held.tag') : untilWords(w)}</p>
+      {#if holdsWords(w, warnings)}<p class="notice">{holdsWords(w, warnings)}</p>{/if}
       <p class="quiet">{issuedWords(w)}</p>
     </article>
   {:else}<p class="quiet">{say('warned.none')}</p>{/each}

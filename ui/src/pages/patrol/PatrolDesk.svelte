@@ -27,6 +27,7 @@
   import type { OwnAnswer } from '../../lib/duty/warningnotes';
   import LinkMark from '../../parts/LinkMark.svelte';
   import OneBar from '../../parts/OneBar.svelte';
+  import { isOrder } from '../../words/warning';
   import AlarmScreen from './AlarmScreen.svelte';
   import { calling, ended as endedOf, endedUnanswered, nameOf, onTop, read, underWay } from './calls';
   import Covering from './Covering.svelte';
@@ -43,7 +44,7 @@
   import StoreTasks from './StoreTasks.svelte';
   import SupportScreen from './SupportScreen.svelte';
   import Undoable from './Undoable.svelte';
-  import type { Warned } from './warned.svelte';
+  import { wordingOf, type Warned } from './warned.svelte';
   import WarningScreen from './WarningScreen.svelte';
   import WarningWatch from './WarningWatch.svelte';
 
@@ -105,7 +106,7 @@
   const warned = $derived(warnedAt.get(desk));
   const warning = $derived(warned?.list.find((w) => w.id === warningID));
   /** Whose warning fills the screen, unless an alarm does. */
-  const asked = $derived([...warnedAt.values()].find((w) => w.asking));
+  const asked = $derived([...warnedAt.values()].find((w) => isOrder(w.asking)) ?? [...warnedAt.values()].find((w) => w.asking));
   const covered = $derived(Boolean(alarm ?? asked));
   const over = $derived(endedOf(pageDesks.desks));
   /** Alarms that nobody here answered share one bar, which names the latest. */
@@ -210,7 +211,7 @@
     <PhoneBars {desk} {pageDesks} incidents={open} opened={warning ? undefined : chosen?.id} {show} />
     <LinkedAlarm {pageDesks} open={openLinked} />
     {#each pageDesks.desks as d (d)}
-      <WarningWatch desk={d} all={warnedAt} listed={d === desk && !chosen && !warning} open={(id) => showWarning(d, id)} />
+      <WarningWatch desk={d} all={warnedAt} listed={d === desk && !chosen && !warning} opened={d === desk ? warningID : undefined} open={(id) => showWarning(d, id)} />
     {/each}
     {#if over && goesOn}<EndedBar desk={over.desk} ended={over.ended} goesOn read={readEnd} />{/if}
     {#if missed}<EndedBar desk={missed.desk} ended={missed.ended} goesOn={pageDesks.desks.some((d) => underWay(d, missed.ended.incident).length > 0)} read={readMissed} />{/if}
@@ -237,7 +238,7 @@
 {:else if call}
   {#key `${nameOf(call)}/${toneKey(call.ringing)}`}<AlarmScreen {calls} others={all.length - 1} choose={() => (listing = true)} {show} />{/key}
 {:else if asked?.asking}
-  {#key `${asked.desk.session.person?.id}/${asked.asking.id}/${asked.asking.asked}`}
+  {#key `${asked.desk.session.person?.id}/${asked.asking.id}/${asked.asking.asked}/${wordingOf(asked.asking)}`}
     <WarningScreen warned={asked} warning={asked.asking} shared={pageDesks.desks.length > 1} answer={answerWarning} />
   {/key}
 {:else if over && !goesOn}

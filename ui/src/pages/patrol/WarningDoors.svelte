@@ -15,14 +15,16 @@
   let trouble = $state('');
 
   const knocked = $derived(warned.knocked(w, village.id));
-  const left = $derived(Math.max(0, (village.doors ?? 0) - knocked.length));
+  const count = $derived((village.lacks_doors ? (doors?.length ?? village.doors) : village.doors) ?? 0);
+  const left = $derived(Math.max(0, count - knocked.length));
 
   async function show(): Promise<void> {
     [open, trouble] = [true, ''];
+    if (doors && village.lacks_doors) return; // what another station gave him is the better list
     try {
       const read = (await warned.desk.client.get<{ doors: WarningDoor[] | null }>(`/v1/warnings/${w.id}/doors?village=${encodeURIComponent(village.id)}`)).doors ?? [];
       doors = read;
-      warned.setKnocked(w, village.id, knocked.filter((id) => read.some((door) => door.id === id)));
+      if (!village.lacks_doors) warned.setKnocked(w, village.id, knocked.filter((id) => read.some((door) => door.id === id)));
     } catch (e) {
       trouble = reasonOf(e);
     }
@@ -31,12 +33,15 @@
   const tick = (id: string): void => warned.setKnocked(w, village.id, knocked.includes(id) ? knocked.filter((other) => other !== id) : [...knocked, id]);
 </script>
 
-<button type="button" class="tile" aria-haspopup="dialog" onclick={show}>
-  <span>
-    <strong>{left ? say('warned.doors.left', { n: left }) : say('warned.doors.done')}</strong>
-    <span class="quiet">{say('warned.doors.all', { n: village.doors ?? 0 })}</span>
-  </span> ›
-</button>
+{#if village.lacks_doors}<p class="notice" role="status">{say('warned.doors.lacking')}</p>{/if}
+{#if count}
+  <button type="button" class="tile" aria-haspopup="dialog" onclick={show}>
+    <span>
+      <strong>{left ? say('warned.doors.left', { n: left }) : say('warned.doors.done')}</strong>
+      <span class="quiet">{say('warned.doors.all', { n: count })}</span>
+    </span> ›
+  </button>
+{/if}
 {#if open}
   <Dialog title={say('warned.doors', { village: village.name })} close={() => (open = false)}>
     {#if doors}

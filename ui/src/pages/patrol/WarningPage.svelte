@@ -4,7 +4,7 @@
   import DrillMark from '../../parts/DrillMark.svelte';
   import StepBar from '../../parts/StepBar.svelte';
   import WarningLevel from '../../parts/WarningLevel.svelte';
-  import { adviceWords, issuedWords, untilWords, warningKind } from '../../words/warning';
+  import { adviceWords, holdsWords, issuedWords, untilWords, warningKind } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import type { Warned } from './warned.svelte';
   import WarningDoors from './WarningDoors.svelte';
@@ -19,6 +19,7 @@
   const silent = $derived(w.mine?.silent ?? []);
   const counts = $derived(open && answer === 'got_it' && Boolean(w.terms.move) && villages.length > 0);
   const township = $derived(open ? w.mine?.township?.phone : undefined);
+  const holds = $derived(holdsWords(w, warned.list));
   const { feed, county } = $derived(warned.desk);
   const cut = $derived(feed.state !== 'up' || county.policeCutOff);
 
@@ -36,7 +37,9 @@
   <!-- It scrolls, so keys have to reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="body" tabindex="0">
+    {#if holds}<p class="notice" role="alert"><strong>{holds}</strong></p>{/if}
     {#if !open}<p class="card over" role="status">{untilWords(w)}</p>
+    {:else if w.held}<p class="notice" role="status">{say('held.tag')}</p>
     {:else if warned.unsentAnswer(w) && feed.state !== 'up'}<p class="notice" role="status">{say('warned.answer.unsent')}</p>
     {:else if answer === 'away'}<p class="notice" role="status">{say('warned.away.said')}</p>{/if}
     {#if open}<p class="advice" class:alone={!counts}>{adviceWords(w.terms)}</p>{/if}
@@ -48,7 +51,7 @@
     {:else if open && w.mine && !villages.length}<p>{say('warned.silent.none')}</p>{/if}
     {#each counts ? villages : [] as village (village.id)}
       <WarningNumbers {warned} warning={w} {village} />
-      {#if village.doors}<WarningDoors {warned} warning={w} {village} />{/if}
+      <WarningDoors {warned} warning={w} {village} />
     {/each}
     <p class="quiet">{issuedWords(w)}{#if open}<br />{untilWords(w)}{/if}</p>
     {#if open && answer === 'got_it' && !warned.unsentAnswer(w) && !counts}<p class="quiet" role="status">{say('warned.got_it.said')}</p>{/if}
@@ -56,8 +59,9 @@
   <StepBar>
     {#if warned.trouble[w.id]}<p class="notice" role="alert">{warned.trouble[w.id]}</p>{/if}
     {#if counts}<button type="button" class="act big" onclick={() => warned.report(w)}>{say(cut ? 'warned.report.later' : 'warned.report')}</button>
-    {:else if open && answer === 'away'}<button type="button" class="act big" onclick={() => warned.answer(w, 'got_it')}>{say('warned.got_it')}</button>
+    {:else if open && w.mine && answer !== 'got_it'}<button type="button" class="act big" onclick={() => warned.answer(w, 'got_it')}>{say('warned.got_it')}</button>
     {:else}<button type="button" class="big" onclick={close}>{say('app.ok')}</button>{/if}
+    {#if warned.asks(w) && villages.length}<button type="button" class="plain" onclick={() => warned.answer(w, 'away')}>{say('warned.away')}</button>{/if}
     {#if township}<a href="tel:{township.replace(/[^+\d]/g, '')}">{say('warned.township', { name: w.mine?.township?.name ?? '' })}</a>{/if}
   </StepBar>
 </main>

@@ -4,7 +4,7 @@
   import type { OwnAnswer } from '../../lib/duty/warningnotes';
   import DrillMark from '../../parts/DrillMark.svelte';
   import StepBar from '../../parts/StepBar.svelte';
-  import { adviceWords, issuedWords, untilWords, warningTitle } from '../../words/warning';
+  import { adviceWords, hasChanged, issuedWords, untilWords, warningTitle } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import Unheard from './Unheard.svelte';
   import type { Warned } from './warned.svelte';
@@ -32,6 +32,7 @@
 <div bind:this={box} class="screen warned-{w.terms.level}" role="alertdialog" aria-modal="true" aria-labelledby="warning-title" aria-describedby="warning-advice" tabindex="-1" onpointerdown={() => sound.locked && void sound.unlock()}>
   <header>
     <h1 id="warning-title">{#if w.terms.drill}<DrillMark />{/if} {warningTitle(w.terms)}</h1>
+    {#if hasChanged(w)}<p><strong>{say('warned.changed')}</strong></p>{/if}
     <p>{issuedWords(w)}</p>
   </header>
   <!-- It scrolls, so keys have to reach it. -->
@@ -48,7 +49,7 @@
   <div class="foot" class:settled>
     <StepBar>
       <Unheard {sound} />
-      <p class="quiet">{say('warned.or_again')}</p>
+      {#if !w.mine?.lacks_words}<p class="quiet">{say('warned.or_again')}</p>{/if}
       <button type="button" class="act big" onclick={() => answer('got_it')}>{say('warned.got_it')}</button>
       {#if villages.length}<button type="button" class="plain" onclick={() => answer('away')}>{say('warned.away')}</button>{/if}
     </StepBar>

@@ -2,16 +2,17 @@
   import { onMount, untrack } from 'svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import Bar from '../../parts/Bar.svelte';
-  import { warningHeadline } from '../../words/warning';
+  import { holdsWords, isOrder, warningHeadline } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import { Warned } from './warned.svelte';
 
-  // Follows one person's warnings, whichever screen is open, and enters them in `all`. A bar tells of a change that he has not read.
-  const { desk, all, listed, open }: {
+  // Follows one person's warnings, whichever screen is open, and enters them in `all`. A bar tells of a change that he has not read, or a question.
+  const { desk, all, listed, opened, open }: {
     desk: Desk;
     all: Map<Desk, Warned>;
     /** His first page is open, which lists them. */
     listed: boolean;
+    opened: string | undefined;
     open: (id: string) => void;
   } = $props();
 
@@ -23,9 +24,9 @@
   });
 </script>
 
-{#each listed ? [] : warned.list.filter((w) => warned.isUnread(w)) as w (w.id)}
-  <Bar kind={w.state === 'open' ? 'urgent' : 'plain'}>
-    <span><strong>{w.terms.drill ? say('app.drill') : ''} {warningHeadline(w)}</strong></span>
-    <button type="button" onclick={() => open(w.id)}>{say('warned.look')}</button>
+{#each warned.list.filter((w) => w.id !== opened && (warned.asks(w) || (!listed && warned.isUnread(w)))) as w (w.id)}
+  <Bar kind={w.state === 'open' && !w.terms.drill ? 'urgent' : 'plain'} rank={isOrder(w) ? 'order' : 'news'}>
+    <span><strong>{w.terms.drill ? say('app.drill') : ''} {warningHeadline(w)}</strong> {w.state === 'open' ? '' : holdsWords(w, warned.list)}</span>
+    <button type="button" onclick={() => open(w.id)}>{say(warned.asks(w) ? 'warned.answer' : 'warned.look')}</button>
   </Bar>
 {/each}

@@ -6,6 +6,7 @@ import { isCurrent, Warnings } from '../../lib/desk/warnings.svelte';
 import { storedWarnings, storeWarnings, type Counts, type OwnAnswer, type Typed, type WarningNote } from '../../lib/duty/warningnotes';
 import type { Tone } from '../../lib/sound/sound.svelte';
 import { reasonOf } from '../../words/reason';
+import { isOrder } from '../../words/warning';
 import { say } from '../../words/words.svelte';
 import { countsIn, typedOf } from './counts';
 import { isShutOut } from './phone';
@@ -20,7 +21,7 @@ const longestWait = 7 * 86_400_000;
 const tones: Record<WarningView['terms']['level'], Tone> = { red: 'first', orange: 'assigned', yellow: 'other', blue: 'other' };
 
 /** The version does not do for this: it also grows when a desk has the silent villages called again. */
-const wordingOf = ({ state, terms }: WarningView): string => [state, terms.hazard, terms.level, terms.advice].join();
+export const wordingOf = ({ state, terms }: WarningView): string => [state, terms.hazard, terms.level, terms.advice].join();
 
 /** A station that is busy, or has not heard of the warning, may take the same request later. */
 const isRefusal = (e: unknown): boolean => e instanceof Problem && e.status < 500 && ![401, 404, 408, 429].includes(e.status);
@@ -55,22 +56,28 @@ export class Warned {
 
   readonly list: WarningView[] = $derived.by(() => (isShutOut(this.desk) ? [] : this.#warnings.list.filter(isCurrent)));
 
-  /** The gravest warning that waits for this person's answer. */
+  /** The gravest warning that waits for this person's answer, and may fill the screen: beside an order to move, only another may. */
   get asking(): WarningView | undefined {
-    return this.list.find((w) => this.#asks(w));
+    const orders = this.list.filter(isOrder);
+    return (orders.length ? orders : this.list).find((w) => this.asks(w));
+  }
+
+  asks(w: WarningView): boolean {
+    return w.state === 'open' && !w.held && Boolean(w.mine) && !this.answerOf(w);
   }
 
   answerOf(w: WarningView): OwnAnswer | undefined {
-    return this.unsentAnswer(w) ?? w.mine?.answer;
+    return this.unsentAnswer(w) ?? (w.mine?.lacks_words ? undefined : w.mine?.answer);
   }
 
   unsentAnswer(w: WarningView): OwnAnswer | undefined {
     const given = this.#notes[w.id]?.answer;
-    return given && given.asked >= w.asked ? given.answer : undefined;
+    const outdated = given?.answer === 'got_it' && given.wording !== undefined && given.wording !== wordingOf(w);
+    return given && given.asked >= w.asked && !outdated ? given.answer : undefined;
   }
 
   answer(w: WarningView, answer: OwnAnswer): void {
-    this.#note(w).answer = { answer, version: w.version, asked: w.asked };
+    this.#note(w).answer = { answer, version: w.version, asked: w.asked, wording: wordingOf(w) };
     this.trouble[w.id] = '';
     this.markRead(w);
     void this.#send();
@@ -128,13 +135,10 @@ export class Warned {
     this.#note(w).knocked[village] = doors;
   }
 
-  #asks(w: WarningView): boolean {
-    return w.state === 'open' && Boolean(w.mine) && !this.answerOf(w);
-  }
-
   #toneOf(w: WarningView): [string, Tone][] {
-    if (this.#asks(w)) return [[`warning/${w.id}/${w.asked}/${w.terms.level}`, tones[w.terms.level]]];
-    return w.mine && this.isUnread(w) ? [[`warning/${w.id}/${wordingOf(w)}`, 'announced']] : [];
+    const rings = this.asks(w) && (!w.mine?.lacks_words || isOrder(w)); // other new words chime once
+    if (rings) return [[`warning/${w.id}/${w.asked}/${wordingOf(w)}`, tones[w.terms.level]]];
+    return w.mine && !w.held && this.isUnread(w) ? [[`warning/${w.id}/${wordingOf(w)}`, 'announced']] : [];
   }
 
   #note(w: WarningView): WarningNote {

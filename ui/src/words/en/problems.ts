@@ -7,6 +7,7 @@ export const problemsInEnglish: Partial<Record<string, string>> = {
   bulletin_full: 'The village’s page is full: withdraw a notice first',
   conversation_full: 'The conversation is full. Please ring or talk in person',
   demo: "The demo county's people are those of its file",
+  doors_elsewhere: 'This station lacks the village’s list of doors. Connect to the police post or your own village’s box, or ring the township',
   expired: 'The session has ended; sign in again',
   has_left: 'This person has left, or has no role at that time; choose somebody else',
   history_not_made: 'history is being made from the record; ask again in a moment',

@@ -122,6 +122,12 @@
 <main aria-label={say('roll.title')} aria-busy={!roll && !stale}>
   <div class="left">
     <RollHead {warning} ready={roll !== undefined} change={() => (dialog = 'change')} end={() => (dialog = 'end')} />
+    {#if warning.held}
+      <p class="notice" role="alert">
+        <strong>{say('held.tag')}</strong> {say('held.why')}
+        {#if warning.may_change}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('held.go')}</button>{/if}
+      </p>
+    {/if}
     {@render bars()}
     <div class="map"><VillagesMap county={desk.county} {marks} choose={open} /></div>
     <RollLegend unplaced={rows.length - marks.length} />

@@ -16,6 +16,7 @@
   <strong>{warningTitle(w.terms)}</strong>
   <span>{(w.conflict ?? w.unread) && w.state !== 'open' ? overWords(w) : tallyWords(w)}</span>
   {#if w.unread}<strong class="badge g2">{say('roll.replies.unread', { n: w.unread })}</strong>{/if}
+  {#if w.held}<strong class="badge g2">{say('held.tag')}</strong>{/if}
   {#if w.conflict}<strong class="badge">{say('roll.conflict')}</strong>{/if}
   <span aria-hidden="true">›</span>
 </button>
