@@ -18,7 +18,7 @@ func TestABoxThatLacksTheDoorsSaysSo(t *testing.T) {
 		m.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "villager-ren", Phone: new("13800000002"), Lifeline: new("东街12号")})
 		id := must(m.nodes[post].warnings.Send(t.Context(), m.subject(post, "disp-li"), m.floodDraft(post, "disp-li", "red"))).ID
 		time.Sleep(15 * time.Second)
-		for at, lacks := range map[string]bool{post: false, xinzhuang: false, caojiawu: true} {
+		for at, lacks := range map[string]bool{post: false, xinzhuang: false, zhangyong: true} {
 			cadre := m.signIn(at, map[string]any{"person": "cadre-tian"})
 			v := warningAs[api.WarningList](m, 200, at, cadre, "", nil).Warnings[0].Mine.Villages[0]
 			status, answer := m.call(at, http.MethodGet, "/v1/warnings/"+id+"/doors?village="+v.ID, cadre, nil)
@@ -63,8 +63,8 @@ func TestARestoredWarningWaitsForADispatcher(t *testing.T) {
 		}
 		for range 2 { // the hold outlasts a restart
 			p.start(post)
-			if asks("预警") || p.lin.Calls()+len(p.lin.Inbox()) != before {
-				t.Fatalf("a held warning has rung; the texts are %+v", p.lin.Inbox())
+			if pushed := asks("预警"); pushed || p.lin.Calls()+len(p.lin.Inbox()) != before {
+				t.Fatalf("a held warning has rung: pushed %v, %d calls, texts %+v", pushed, p.lin.Calls(), p.lin.Inbox())
 			}
 			p.stop(post)
 		}

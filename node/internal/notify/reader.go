@@ -8,10 +8,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"hivemesh/cluster/media"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/notify/lifeline"
 	"hivemesh/node/internal/notify/phrases"
 	"hivemesh/node/internal/notify/sipline"
+	"hivemesh/node/internal/notify/warning"
 	"hivemesh/node/notifiers/modem"
 	"hivemesh/node/textfile"
 )
@@ -32,12 +34,12 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 		return nil
 	}
 	s := n.callerAt(t.From)
-	r := readReply(t.Body, s.names()...)
+	r, meant := readReply(t.Body, s.names()...), s.meantBy(t.Body)
 	var taken bool
 	var err error
-	switch toWarning := s.toWarning(r); {
+	switch toWarning := s.toWarning(r, meant); {
 	case toWarning != unsaid:
-		taken, err = n.answerWarnings(ctx, s, r, toWarning == yes)
+		taken, err = n.answerWarnings(ctx, s, meant, r, toWarning == yes)
 		r.more = r.more || r.goes == no // a warning has not asked that
 	case s.answersSummons(r):
 		taken, err = n.answerSummons(ctx, s.number, r, t.Stored)
@@ -62,9 +64,9 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 }
 
 // answerWarnings records an answer by text. taken is false if a warning has refused it.
-func (n *Notifier) answerWarnings(ctx context.Context, s caller, r reply, here bool) (taken bool, _ error) {
+func (n *Notifier) answerWarnings(ctx context.Context, s caller, meant []warning.Question, r reply, here bool) (taken bool, _ error) {
 	taken = true
-	for _, q := range s.warned {
+	for _, q := range meant {
 		var refused *api.Problem
 		if err := n.answerWarning(ctx, q.Try, here, api.BySMS); errors.As(err, &refused) {
 			taken = false
@@ -97,14 +99,15 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 	}
 	awaited := s.awaited && speech.OnKey != nil
 	if len(s.warned) > 0 && !awaited && (speech.OnKey == nil || s.warned[0].Awaited) {
-		speech, awaited = n.warningSpeech(s.warned[0].Try), s.warned[0].Awaited
+		speech, _ = n.warningSpeech(s.warned[0].Try)
+		awaited = s.warned[0].Awaited
 	}
 	switch {
 	case n.lineTester.JustCalled(from) && !slices.ContainsFunc(s.people, isLifeline):
 		n.cfg.Monitor.Dropped(api.ByCall, "returned")
 	case awaited:
 		var answered atomic.Bool
-		onKey := speech.OnKey
+		onKey, order := speech.OnKey, time.Duration(speech.Whole)*time.Second/media.VoiceRate
 		speech.OnKey = func(one bool) []int16 {
 			answered.Store(true)
 			return onKey(one)
@@ -113,7 +116,7 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 			select {
 			case <-ctx.Done():
 			case <-n.ctx.Done():
-			case <-time.After(keyWithin):
+			case <-time.After(order + keyWithin):
 			}
 			if !answered.Load() {
 				ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyWithin)
@@ -122,7 +125,11 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 			}
 		})
 	case n.passOnRing(ctx, s) != "":
-		speech.Say = slices.Concat(n.cfg.Voice.SayWord(phrases.HelpHeard), speech.Say)
+		heard := n.cfg.Voice.SayWord(phrases.HelpHeard)
+		speech.Say = slices.Concat(heard, speech.Say)
+		if speech.Whole > 0 {
+			speech.Whole += len(heard)
+		}
 	}
 	return speech
 }
@@ -162,7 +169,7 @@ func (n *Notifier) passOn(ctx context.Context, s caller, way, words string) (hea
 	switch about := cmp.Or(s.texted, s.called); {
 	case returned:
 		m.About = s.called.Incident
-	case way == api.BySMS && (s.sealed || len(s.warned) == 0 || s.summoned && !s.warningLast):
+	case way == api.BySMS && (s.sealed || len(s.warned) == 0 || s.summoned && !s.lastAsked(s.warned)):
 		m.About, m.Person = about.Incident, about.Person
 	}
 	return n.cfg.PassOn(ctx, m)
