@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/access"
 	"hivemesh/node/api"
 )
 
@@ -63,7 +64,7 @@ func TestARestoredWarningWaitsForADispatcher(t *testing.T) {
 		}
 		for range 2 { // the hold outlasts a restart
 			p.start(post)
-			if pushed := asks("预警"); pushed || p.lin.Calls()+len(p.lin.Inbox()) != before {
+			if pushed := asks("红色预警"); pushed || p.lin.Calls()+len(p.lin.Inbox()) != before {
 				t.Fatalf("a held warning has rung: pushed %v, %d calls, texts %+v", pushed, p.lin.Calls(), p.lin.Inbox())
 			}
 			p.stop(post)
@@ -85,6 +86,22 @@ func TestARestoredWarningWaitsForADispatcher(t *testing.T) {
 		draft.Terms.Advice = "不要出门"
 		if must(p.nodes[post].warnings.Change(t.Context(), p.subject(post, "disp-li"), gale.ID, draft)).Held || !asks("大风") {
 			t.Error("a changed warning waits")
+		}
+	})
+}
+
+// A browser keeps its key under one origin. A link to the home box led somebody who had enrolled at the post to 请登录.
+func TestAnAlarmsLinkOpensWhereItsReaderIsSignedIn(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		const page = "https://post.example"
+		if err := p.nodes[xinzhuang].access.Devices.MarkSeenFrom(page, "vol-gao", access.Card{Device: "phone"}, "", time.Now()); err != nil {
+			p.t.Fatal(err)
+		}
+		p.kioskRaises("fire")
+		p.texted(p.gao, xinzhuang, page+"/patrol#", 3*time.Minute)
+		p.texted(p.zhang, xinzhuang, "我去", 3*time.Minute)
+		if text := p.zhang.Inbox()[0].Text; strings.Contains(text, page) {
+			p.t.Errorf("somebody else is texted %q", text)
 		}
 	})
 }

@@ -107,6 +107,28 @@ it('does not take an unsent answer for one to a warning that has asked anew', as
   expect(warned.asking?.asked).toBe(2);
 });
 
+it('sends a waiting answer for the words that were on the screen, and asks again for new ones', async () => {
+  const { desk, warned, tones } = await openPage();
+  station.fails = new Unreachable();
+  warned.answer(station.has, 'got_it');
+  station.has = flood({ version: 2, terms: { ...station.has.terms, advice: '改去村小学' } });
+  desk.warningFrames++;
+  await pass();
+  expect(warned.asking?.version).toBe(2);
+  [station.fails, station.has.mine] = [undefined, { villages: [village], lacks_words: true }];
+  await pass(resendEvery);
+  expect([station.posts, warned.asking?.version, tones()]).toEqual([[{ version: 1, answer: 'got_it' }], 2, ['first']]);
+});
+
+it('only chimes for new words that are no order to move, and is silent while a restore holds the warning', async () => {
+  station.has = flood({ terms: { ...station.has.terms, move: false }, mine: { answer: 'got_it', lacks_words: true } });
+  const changed = await openPage();
+  expect([changed.warned.asking?.id, changed.tones()]).toEqual(['w', ['announced']]);
+  station.has = flood({ held: true });
+  const held = await openPage();
+  expect([held.warned.asking, held.tones()]).toEqual([undefined, []]);
+});
+
 it('keeps what was typed when a colleague reports, and when the station refuses it', async () => {
   const { warned } = await openPage();
   warned.type(station.has, village.id, 'moved', '96');
