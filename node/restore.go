@@ -231,8 +231,7 @@ func (r *restorer) holdOpen() error {
 		c.Read(func(s *alerts.State) {
 			marks := warning.HoldMarks(s, r.set.List(s.Cell), time.Now())
 			r.report.HeldWarnings += len(marks)
-			held, err = submit.HoldRestored(r.id, rules, s, r.set)
-			err = errors.Join(err, submit.PutMarks(r.id, r.set, marks))
+			held, err = submit.HoldRestored(r.id, rules, s, r.set, marks)
 		})
 		if err != nil {
 			return err

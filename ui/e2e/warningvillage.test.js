@@ -17,8 +17,8 @@ const button = (within, name) => within.getByRole('button', { name, exact: typeo
 async function look(phone, name, locators) {
   for (const viewport of [{ width: 277, height: 492 }, narrow.viewport]) {
     await phone.setViewportSize(viewport);
-    await shot(phone, name);
     await assertFrame(phone, 'phone', locators);
+    await shot(phone, name);
   }
   assert.deepEqual(await violations(phone), []);
 }

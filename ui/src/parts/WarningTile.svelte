@@ -8,7 +8,6 @@
   const { warning: w, all, open, full = false }: { warning: WarningView; all: WarningView[]; open: () => void; full?: boolean } = $props();
 
   const more = $derived(full ? all.filter((other) => other.id !== w.id && other.state === 'open').length : 0);
-  const holds = $derived(holdsWords(w, all));
 </script>
 
 <button type="button" class="tile warning warned-{w.terms.level}" class:open={w.state === 'open'} class:full onclick={open}>
@@ -16,7 +15,7 @@
   {#if w.state === 'open'}
     <span class="advice">{adviceWords(w.terms)}</span>
     {#if w.held}<small>{say('held.tag')}</small>{:else if full}<small>{issuedWords(w)} · {untilWords(w)}</small>{/if}
-  {:else if holds}<b>{holds}</b>{/if}
+  {:else if holdsWords(w, all)}<b>{holdsWords(w, all)}</b>{/if}
 </button>
 
 <style>

@@ -34,18 +34,17 @@ type Restore struct {
 
 // Restored describes the backup that was restored or checked.
 type Restored struct {
-	File     string           `json:"file"`
-	County   string           `json:"county"`
-	Station  alerts.StationID `json:"station"`
-	At       time.Time        `json:"at"`
-	KeysAt   time.Time        `json:"keys_at"`  // up to when admissions, revocations and people are known
-	Photos   int              `json:"photos"`   // and voice messages
-	Erasures int              `json:"erasures"` // orders later than the backup
-	Missing  Missing          `json:"missing"`
-	Held     []Held           `json:"held,omitempty"`  // only with Restore.OthersGone
-	Lacks    []alerts.Text    `json:"lacks,omitempty"` // what the station needs of this machine and does not find
-
-	HeldWarnings int `json:"held_warnings,omitempty"` // as Held
+	File         string           `json:"file"`
+	County       string           `json:"county"`
+	Station      alerts.StationID `json:"station"`
+	At           time.Time        `json:"at"`
+	KeysAt       time.Time        `json:"keys_at"`  // up to when admissions, revocations and people are known
+	Photos       int              `json:"photos"`   // and voice messages
+	Erasures     int              `json:"erasures"` // orders later than the backup
+	Missing      Missing          `json:"missing"`
+	Held         []Held           `json:"held,omitempty"`          // only with Restore.OthersGone
+	Lacks        []alerts.Text    `json:"lacks,omitempty"`         // what the station needs of this machine and does not find
+	HeldWarnings int              `json:"held_warnings,omitempty"` // as Held
 
 	// ReleaseKey is the old machine's public release key, if it had one. The station's user wrote it into the backup, and
 	// whoever chooses that key runs programs as root: it is for root to compare, and is installed by nothing here.

@@ -10,34 +10,25 @@ import (
 )
 
 // HoldRestored marks the incidents of a restored cell that would call somebody, and returns them; see alerts.Incident.HoldMarks.
-// The station does not run yet. The marks are pending when it starts, so they hold before it has a leader.
-func HoldRestored(id *trust.Identity, rules *alerts.Rules, s *alerts.State, set *pending.Set) (held []*alerts.Incident, err error) {
+// The station does not run yet. The marks are pending when it starts, so they hold before it has a leader. marks are those of warnings.
+func HoldRestored(id *trust.Identity, rules *alerts.Rules, s *alerts.State, set *pending.Set, marks []alerts.Event) (held []*alerts.Incident, err error) {
 	now := time.Now()
 	for _, i := range openIncidents(rules, s, set.List(s.Cell), now) {
-		marks := i.HoldMarks(now)
-		if err := PutMarks(id, set, marks); err != nil {
-			return nil, err
-		}
-		if len(marks) > 0 {
-			held = append(held, i)
+		if own := i.HoldMarks(now); len(own) > 0 {
+			held, marks = append(held, i), append(marks, own...)
 		}
 	}
-	return held, nil
-}
-
-// PutMarks signs the marks of a hold, and stores them in the pending set.
-func PutMarks(id *trust.Identity, set *pending.Set, marks []alerts.Event) (err error) {
 	for _, e := range marks {
-		e.Station, e.At = id.Station, time.Now().UTC()
+		e.Station, e.At = id.Station, now.UTC()
 		if e, err = id.Sign(e); err == nil {
 			kept, _ := set.Put(e)
 			err = <-kept
 		}
 		if err != nil {
-			return fmt.Errorf("hold what was open: %w", err)
+			return nil, fmt.Errorf("hold what was open: %w", err)
 		}
 	}
-	return nil
+	return held, nil
 }
 
 // openIncidents returns a cell's open incidents with their pending events and merged incidents. The registers are not loaded,

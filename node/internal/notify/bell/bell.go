@@ -54,14 +54,9 @@ type Bell struct {
 	Config
 
 	mu      sync.Mutex
-	pages   map[pagesKey]string        // cache of PagesOf
+	pages   map[string]string          // cache of PagesOf
 	origins map[alerts.PersonID]string // of the pages of those who have a device in Devices
 	pagesAt time.Time
-}
-
-type pagesKey struct {
-	home      alerts.StationID
-	postsOnly bool // his own station has never seen him, so he has not enrolled there
 }
 
 // New returns the bell of a station.
@@ -262,16 +257,17 @@ func (b *Bell) link(who alerts.Subject, path string) string {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if time.Since(b.pagesAt) > pagesKeptFor {
-		b.pages, b.origins, b.pagesAt = map[pagesKey]string{}, map[alerts.PersonID]string{}, time.Now()
+		b.pages, b.origins, b.pagesAt = map[string]string{}, map[alerts.PersonID]string{}, time.Now()
 		devices, _ := b.Devices.All()
 		for _, d := range devices {
 			b.origins[d.Person] = cmp.Or(d.Page, b.origins[d.Person])
 		}
 	}
 	origin, seen := b.origins[who.Person]
-	key := pagesKey{who.Home, !seen && b.County.CurrentHome(who.Home) == b.Self.Station}
+	postsOnly := !seen && b.County.CurrentHome(who.Home) == b.Self.Station // he has not enrolled at his own station
+	key := fmt.Sprint(who.Home, postsOnly)
 	if _, known := b.pages[key]; !known {
-		b.pages[key] = strings.TrimSuffix(cmp.Or(b.PagesOf(key.home, key.postsOnly), b.PagesOf(b.Self.Station, false)), "/")
+		b.pages[key] = strings.TrimSuffix(cmp.Or(b.PagesOf(who.Home, postsOnly), b.PagesOf(b.Self.Station, false)), "/")
 	}
 	if url := cmp.Or(origin, b.pages[key]); url != "" {
 		return url + path

@@ -19,7 +19,6 @@
   const silent = $derived(w.mine?.silent ?? []);
   const counts = $derived(open && answer === 'got_it' && Boolean(w.terms.move) && villages.length > 0);
   const township = $derived(open ? w.mine?.township?.phone : undefined);
-  const holds = $derived(holdsWords(w, warned.list));
   const { feed, county } = $derived(warned.desk);
   const cut = $derived(feed.state !== 'up' || county.policeCutOff);
 
@@ -37,7 +36,7 @@
   <!-- It scrolls, so keys have to reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="body" tabindex="0">
-    {#if holds}<p class="notice" role="alert"><strong>{holds}</strong></p>{/if}
+    {#if holdsWords(w, warned.list)}<p class="notice" role="alert"><strong>{holdsWords(w, warned.list)}</strong></p>{/if}
     {#if !open}<p class="card over" role="status">{untilWords(w)}</p>
     {:else if w.held}<p class="notice" role="status">{say('held.tag')}</p>
     {:else if warned.unsentAnswer(w) && feed.state !== 'up'}<p class="notice" role="status">{say('warned.answer.unsent')}</p>

@@ -26,7 +26,7 @@
 
 {#each warned.list.filter((w) => w.id !== opened && (warned.asks(w) || (!listed && warned.isUnread(w)))) as w (w.id)}
   <Bar kind={w.state === 'open' && !w.terms.drill ? 'urgent' : 'plain'} rank={isOrder(w) ? 'order' : 'news'}>
-    <span><strong>{w.terms.drill ? say('app.drill') : ''} {warningHeadline(w)}</strong> {w.state === 'open' ? '' : holdsWords(w, warned.list)}</span>
+    <span><strong>{w.terms.drill ? say('app.drill') : ''} {warningHeadline(w)}</strong>{#if w.state !== 'open'}<br />{holdsWords(w, warned.list)}{/if}</span>
     <button type="button" onclick={() => open(w.id)}>{say(warned.asks(w) ? 'warned.answer' : 'warned.look')}</button>
   </Bar>
 {/each}
