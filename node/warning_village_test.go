@@ -94,12 +94,12 @@ func TestARestoredWarningWaitsForADispatcher(t *testing.T) {
 func TestAnAlarmsLinkOpensWhereItsReaderIsSignedIn(t *testing.T) {
 	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		const page = "https://post.example"
-		if err := p.nodes[xinzhuang].access.Devices.MarkSeenFrom(page, "vol-gao", access.Card{Device: "phone"}, "", time.Now()); err != nil {
+		if err := p.nodes[post].access.Devices.MarkSeenFrom(page, "vol-gao", access.Card{Device: "phone"}, "", time.Now()); err != nil {
 			p.t.Fatal(err)
 		}
 		p.kioskRaises("fire")
-		p.texted(p.gao, xinzhuang, page+"/patrol#", 3*time.Minute)
-		p.texted(p.zhang, xinzhuang, "我去", 3*time.Minute)
+		p.texted(p.gao, post, page+"/patrol#", 3*time.Minute)
+		p.texted(p.zhang, post, "我去", 3*time.Minute)
 		if text := p.zhang.Inbox()[0].Text; strings.Contains(text, page) {
 			p.t.Errorf("somebody else is texted %q", text)
 		}
