@@ -49,8 +49,7 @@ func (f Finder) stationsFor(id alerts.StationID, postsOnly bool) (ids []alerts.S
 }
 
 // PagesOf returns the address of the first of StationsFor, whether it is up or not: a phone's key is stored under the address at
-// which it enrolled, and its page changes station by itself. Without any it is the home station's own, or "".
-// postsOnly is for somebody who has not enrolled at his village's box.
+// which it enrolled, and its page changes station by itself. Without any it is the home station's own, or "". postsOnly leaves a box out.
 func (f Finder) PagesOf(home alerts.StationID, postsOnly bool) string {
 	ids, _ := f.stationsFor(home, postsOnly)
 	ids = append(ids, home)

@@ -267,10 +267,13 @@ func (b *Bell) link(who alerts.Subject, path string) string {
 	postsOnly := !seen && b.County.CurrentHome(who.Home) == b.Self.Station // he has not enrolled at his own station
 	key := fmt.Sprint(who.Home, postsOnly)
 	if _, known := b.pages[key]; !known {
-		b.pages[key] = strings.TrimSuffix(cmp.Or(b.PagesOf(who.Home, postsOnly), b.PagesOf(b.Self.Station, false)), "/")
+		b.pages[key] = b.PagesOf(who.Home, postsOnly)
+		if b.pages[key] == "" {
+			b.pages[key] = b.PagesOf(b.Self.Station, false)
+		}
 	}
 	if url := cmp.Or(origin, b.pages[key]); url != "" {
-		return url + path
+		return strings.TrimSuffix(url, "/") + path
 	}
 	return ""
 }
