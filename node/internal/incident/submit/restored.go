@@ -10,23 +10,22 @@ import (
 )
 
 // HoldRestored marks the incidents of a restored cell that would call somebody, and returns them; see alerts.Incident.HoldMarks.
-// The station does not run yet. The marks are pending when it starts, so they hold before it has a leader.
-func HoldRestored(id *trust.Identity, rules *alerts.Rules, s *alerts.State, set *pending.Set) (held []*alerts.Incident, err error) {
+// The station does not run yet. The marks are pending when it starts, so they hold before it has a leader. marks are those of warnings.
+func HoldRestored(id *trust.Identity, rules *alerts.Rules, s *alerts.State, set *pending.Set, marks []alerts.Event) (held []*alerts.Incident, err error) {
 	now := time.Now()
 	for _, i := range openIncidents(rules, s, set.List(s.Cell), now) {
-		marks := i.HoldMarks(now)
-		for _, e := range marks {
-			e.Station, e.At = id.Station, now.UTC()
-			if e, err = id.Sign(e); err == nil {
-				kept, _ := set.Put(e)
-				err = <-kept
-			}
-			if err != nil {
-				return nil, fmt.Errorf("hold incident %s: %w", i.ID, err)
-			}
+		if own := i.HoldMarks(now); len(own) > 0 {
+			held, marks = append(held, i), append(marks, own...)
 		}
-		if len(marks) > 0 {
-			held = append(held, i)
+	}
+	for _, e := range marks {
+		e.Station, e.At = id.Station, now.UTC()
+		if e, err = id.Sign(e); err == nil {
+			kept, _ := set.Put(e)
+			err = <-kept
+		}
+		if err != nil {
+			return nil, fmt.Errorf("hold what was open: %w", err)
 		}
 	}
 	return held, nil

@@ -78,6 +78,7 @@ type book struct {
 	versions
 	from   mark
 	events *events
+	held   bool // a restore has marked this version
 
 	said     map[answerKey]said
 	lastSaid map[alerts.PersonID]time.Time

@@ -123,14 +123,11 @@ func (r *Room) Change(ctx context.Context, who alerts.Subject, id string, d api.
 func (r *Room) Step(ctx context.Context, who alerts.Subject, id string, s api.WarningStep) (api.WarningView, error) {
 	r.deciding.Lock()
 	defer r.deciding.Unlock()
-	if s.Step != "end" && atDesk(who) && !r.plain() {
-		b, err := r.findOpen(id)
-		if err == nil && s.Version != b.Version {
-			err = changedMeanwhile()
-		} else if err == nil {
-			err = r.callAgain(who, b)
+	if b, err := r.findOpen(id); err == nil && s.Step != "end" && atDesk(who) && !r.plain() && !b.held { // a hold ends with its version
+		if s.Version != b.Version {
+			return api.WarningView{}, changedMeanwhile()
 		}
-		if err != nil {
+		if err := r.callAgain(who, b); err != nil {
 			return api.WarningView{}, err
 		}
 		return r.viewOf(who, id)

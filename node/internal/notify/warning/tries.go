@@ -104,6 +104,9 @@ func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
 	}
 	b.contacts[t.Person] = c
 	switch {
+	case t.Person == holdMark:
+		b.held = b.held || round == b.Version && !b.isVoid(e)
+		return
 	case b.isVoid(e) || round > b.Round:
 		return
 	case round < b.Round:

@@ -61,7 +61,7 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 	hasWay := len(c.underWay) > 0 || slices.ContainsFunc([]string{ByLine, api.ByCall, api.BySMS, ByLoudspeaker}, func(way string) bool {
 		return t.hasRoom(way, due{}) || t.hasRoom(way, due{end: theEnd})
 	})
-	if !hasWay && !c.bell.Self.Kind.Trusted() {
+	if r.held || !hasWay && !c.bell.Self.Kind.Trusted() {
 		return nil, nil
 	}
 	l := ladder{roll: r, age: t.ageOf, lost: t.lost, plain: c.plain()}

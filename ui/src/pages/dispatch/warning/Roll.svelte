@@ -123,6 +123,12 @@
 <main aria-label={say('roll.title')} aria-busy={!roll && !stale}>
   <div class="left">
     <RollHead {warning} changes={roll?.changes} ready={roll !== undefined} change={() => (dialog = 'change')} end={() => (dialog = 'end')} />
+    {#if warning.held}
+      <p class="notice" role="alert">
+        <strong>{say('held.tag')}</strong> {say('held.why')}
+        {#if warning.may_change}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('held.go')}</button>{/if}
+      </p>
+    {/if}
     {@render bars()}
     {#if isOpen && warning.voice}<p class="quiet" style:padding="6px 20px">{say('roll.voice.in_force')} <Voice photos={desk.photos} hash={warning.voice.sha256} /></p>
     {:else if warning.may_change && !warnings.plain && (warning.terms.level === 'red' || warning.terms.calls)}<p class="quiet" style:padding="6px 20px">{say('roll.voice.none')}</p>{/if}
