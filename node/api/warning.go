@@ -190,6 +190,10 @@ type WarningForecast struct {
 	Lines     int              `json:"lines" doc:"SIP lines that work now"`
 	Modems    int              `json:"modems" doc:"stations that would text, or call by a modem"`
 	Seconds   int              `json:"seconds" doc:"until everybody within the budget has had a first text or call"`
+	Called    int              `json:"called_seconds,omitempty" doc:"until the last village's first call has ended, or the text that it gets in place of one"`
+	Words     int              `json:"words_seconds,omitempty" doc:"until the last village that can get the words by text or recording has them, if the first person picks up"`
+	WithVoice int              `json:"voice_seconds,omitempty" doc:"words_seconds with a recording of 20 seconds; only where one would halve that time, or reach more villages"`
+	Wordless  []WarningVillage `json:"wordless,omitempty" doc:"villages with somebody to call that neither a text nor a recording will reach: they have only landlines, or lie beyond an allowance"`
 	Nobody    []WarningVillage `json:"nobody,omitempty" doc:"villages with nobody to call"`
 	Unreached []WarningMiss    `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
 	Lacks     *alerts.Text     `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`

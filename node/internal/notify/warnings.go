@@ -42,8 +42,12 @@ func (n *Notifier) warningWaysLocked() (w presence.WarningWays) {
 	}
 	if n.modem != nil && n.modem.Fault() == nil {
 		w.Texts, w.ModemCalls = budget(api.BySMS, set.PerWarning, config.DefaultPerWarning), budget(api.ByCall, set.PerWarning, config.DefaultPerWarning)
-		if n.cardLeftLocked(sparePercent, warning.TextWithin) == 0 {
-			w.Texts = 0
+		for k := range w.Card {
+			w.Card[k] = uint32(n.cardLeftLocked(sparePercent, time.Duration(k)*presence.CardStep))
+		}
+		w.CardDay = uint32(n.cardDayLocked(sparePercent, 0))
+		if w.Card[warning.TextWithin/presence.CardStep] == 0 {
+			w.Texts, w.CardDay = 0, min(w.CardDay, w.Texts)
 		}
 	}
 	if n.bell.Self.Kind.Trusted() && n.worksLocked(api.ByWebhook) {

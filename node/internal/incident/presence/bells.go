@@ -46,7 +46,14 @@ type WarningWays struct {
 	ModemCalls uint32 `cbor:"3,keyasint,omitempty"`
 	Texts      uint32 `cbor:"4,keyasint,omitempty"`
 	Platform   bool   `cbor:"5,keyasint,omitempty"` // the texts go by a webhook
+	// Card is how many more texts the SIM card's limits allow now, and after each CardStep of an hour. CardDay is how many more they
+	// allow today. Stations before format 16 say neither.
+	Card    [time.Hour/CardStep + 1]uint32 `cbor:"6,keyasint,omitzero"`
+	CardDay uint32                         `cbor:"7,keyasint,omitempty"`
 }
+
+// CardStep is the time between two figures of WarningWays.Card.
+const CardStep = 5 * time.Minute
 
 // markOf stands for a person in four bytes, so that thousands fit one frame. Two of 5,000 share one in a third of a percent of
 // all counties; then one counts as reachable who may not be.

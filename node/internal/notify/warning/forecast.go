@@ -3,7 +3,6 @@ package warning
 import (
 	"cmp"
 	"errors"
-	"maps"
 	"math"
 	"slices"
 	"time"
@@ -25,126 +24,172 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	if err != nil {
 		return api.WarningForecast{}, err
 	}
-	f := forecast{load: newLoad(r.senders(), nil), resting: r.bell.People.Resting(r.bell.Now()), seen: map[alerts.PersonID]bool{}}
-	f.Way, f.AsksAgain = wayOf(set.Terms), old != nil && set.Asked > old.Asked
-	next := book{}
-	if old != nil && !f.AsksAgain {
+	next, asksAgain := book{}, old != nil && set.Asked > old.Asked
+	if old != nil && !asksAgain {
 		next = *old
 	}
-	if old != nil && set.Round == old.Round {
-		maps.Copy(f.tries, old.spent)
-	} else {
-		next.tries = nil
+	if old == nil || set.Round != old.Round { // nobody has these words
+		next.tries, next.spent, next.worded = nil, nil, set.Version
 	}
 	next.WarningSet = set
-	f.checkLines(r.cfg.LineLacks(set.Terms))
-	f.play(newRoll(&next, r.county(planKeptFor)))
-	return f.WarningForecast, nil
+	f := r.forecastOf(&next)
+	f.AsksAgain = asksAgain
+	if set.Voice.Seconds == 0 && !r.plain() {
+		set.Voice.Seconds = usualVoice
+		if with := r.forecastOf(&next); 2*with.Words < f.Words || len(with.Wordless) < len(f.Wordless) {
+			f.WithVoice = with.Words
+		}
+	}
+	return f, nil
+}
+
+// usualVoice is how many seconds a desk needs to say an order.
+const usualVoice = 20
+
+// forecastOf tries the villages of the graver warnings, then those of a book, and then its other people.
+func (r *Room) forecastOf(b *book) api.WarningForecast {
+	queues := map[sender][]span{}
+	for _, other := range r.current() {
+		if other.Warning != b.Warning && other.open(r.bell.Now()) && graverFirst(other.Terms, b.Terms) < 0 {
+			r.tryVillages(r.rollOf(other), queues)
+		}
+	}
+	one := newRoll(b, r.county(planKeptFor))
+	f := r.tryVillages(one, queues)
+	f.tryPeople(one)
+	return f.WarningForecast
 }
 
 type forecast struct {
 	api.WarningForecast
 	load
 	resting func(alerts.PersonID) string
-	seen    map[alerts.PersonID]bool
+	given   map[tryKey]given
+	modems  map[alerts.StationID]bool
 }
 
-// checkLines counts the lines, or takes them out if they cannot say the warning.
-func (f *forecast) checkLines(lacks error) {
+// given is a person's first try by one way.
+type given struct {
+	span
+	by     sender
+	whyNot string // nobody makes it
+}
+
+// seconds returns 0 for never.
+func seconds(d time.Duration) int { return int(math.Ceil((d % never).Seconds())) }
+
+// checkWays counts the lines, or takes them out if they cannot say the warning.
+func (f *forecast) checkWays(lacks error) {
 	var mistake *alerts.Mistake
-	for _, post := range f.senders.posts {
-		w := f.senders.ways[post]
+	for id, w := range f.senders.ways {
 		switch {
-		case w.LineCalls == 0:
-		case errors.As(lacks, &mistake):
+		case w.LineCalls == 0 || !slices.Contains(f.senders.posts, id):
+		case f.of.Voice.Seconds == 0 && errors.As(lacks, &mistake):
 			if f.Way == api.ByCall {
 				f.Lacks = &mistake.Text
 			}
 			w.LineCalls = 0
-			f.senders.ways[post] = w
 		case f.Way != byPage:
 			f.Lines += int(w.Lines)
 		}
+		w.Texts = cmp.Or(w.Texts, w.CardDay) // a card that is spent for this hour sends in the next
+		f.senders.ways[id] = w
 	}
 }
 
-// play gives everybody his first try, the first person of each village before the others.
-func (f *forecast) play(r roll) {
-	for _, e := range r.entries {
-		if e.state != answered {
-			f.Villages++
+// tryVillages gives one text and one call to each village that has yet to answer, or lacks the words.
+func (r *Room) tryVillages(of roll, queues map[sender][]span) *forecast {
+	f := &forecast{load: newLoad(r.senders(), of.book), resting: r.bell.People.Resting(r.bell.Now()), given: map[tryKey]given{}}
+	f.Way, f.queues, f.modems = wayOf(of.Terms), queues, map[alerts.StationID]bool{}
+	f.checkWays(r.cfg.LineLacks(of.Terms))
+	for k, e := range of.entries {
+		if e.state == answered && !e.lacksWords {
+			continue
 		}
+		f.Villages++
 		if e.state == nobody && (f.Lines == 0 || !slices.ContainsFunc(e.people, func(p *person) bool { return p.reachable(api.ByCall) })) {
 			f.Nobody = append(f.Nobody, e.WarningVillage)
-		}
-	}
-	for rank, more := 0, true; more; rank++ {
-		more = false
-		for k, e := range r.entries {
-			if e.state == answered || rank >= len(e.people) {
-				continue
-			}
-			more = true
-			if p := e.people[rank]; r.answerOf(p.id, e.id) == "" && !r.history(p.id, f.Way).usedUp() {
-				f.try(k, e, p)
+		} else if people := f.owed(e); f.Way != byPage && len(people) > 0 {
+			first, words := f.try(k, e, people)
+			f.Called, f.Words = max(f.Called, seconds(first.to)), max(f.Words, seconds(words))
+			if words == never {
+				f.Wordless = append(f.Wordless, e.WarningVillage)
 			}
 		}
 	}
-	longest, modems := map[string]time.Duration{}, map[alerts.StationID]bool{}
-	for by, takes := range f.busy {
-		way := keyOf("", by.way).way
-		longest[way] = max(longest[way], takes)
-		if by.way == ByLine {
-			longest[way] = max(longest[way], lineCall)
-		} else {
-			modems[by.station] = true
-		}
-	}
-	if f.Way == api.BySMS {
-		longest[api.ByCall] = max(longest[api.ByCall], longest[api.BySMS])
-	}
-	f.Modems, f.Seconds = len(modems), int(math.Ceil(cmp.Or(longest[api.ByCall], longest[api.BySMS]).Seconds()))
+	return f
 }
 
-// try gives a person his first try, and notes why if nobody makes it.
-func (f *forecast) try(k int, e entry, p *person) {
-	if f.seen[p.id] {
-		return
-	}
-	f.seen[p.id] = true
-	f.People++
-	if f.Way == api.ByCall {
-		f.give(k, p, api.BySMS)
-	}
-	why := ""
-	if f.Way != api.ByCall && f.resting(p.id) != "" {
-		why = string(resting)
-	} else if f.Way != byPage {
-		why = f.give(k, p, f.Way)
-	}
-	if why != "" {
-		f.Unreached = append(f.Unreached, api.WarningMiss{Name: p.name, Village: e.Name, Why: why})
-	}
+// owed returns a village's people who have tries to come: of one that has answered, those who did.
+func (f *forecast) owed(e entry) []*person {
+	return slices.DeleteFunc(slices.Clone(e.people), func(p *person) bool {
+		if e.state == answered {
+			return !e.lacksWords || f.of.answerOf(p.id, e.id) != gotIt
+		}
+		return f.of.answerOf(p.id, e.id) != "" || f.of.history(p.id, f.Way).usedUp()
+	})
 }
 
-// give hands a try to the first sender that has budget left, or returns why there is none.
-func (f *forecast) give(k int, p *person, way string) (whyNot string) {
-	order := f.senders.order(k, p, way)
-	by, ok := f.senderOf(order)
-	ok = ok && p.reachable(way)
-	if f.Way == api.BySMS && p.reachable(api.ByCall) && (!ok || f.busy[by] >= TextWithin) {
-		if line, can := f.senderOf(f.senders.shared(k, ByLine)); can {
-			by, ok = line, true
+// tryPeople gives everybody his first try, and notes why if nobody makes it.
+func (f *forecast) tryPeople(of roll) {
+	seen, byText := map[alerts.PersonID]bool{}, 0
+	for k, e := range of.entries {
+		for _, p := range slices.DeleteFunc(f.owed(e), func(p *person) bool { return seen[p.id] }) {
+			seen[p.id] = true
+			first, words := f.try(k, e, []*person{p})
+			f.Seconds, byText = max(f.Seconds, seconds(first.to)), max(byText, seconds(words))
+			if first.whyNot != "" {
+				f.Unreached = append(f.Unreached, api.WarningMiss{Name: p.name, Village: e.Name, Why: first.whyNot})
+			}
 		}
 	}
+	f.People, f.Modems, f.Seconds = len(seen), len(f.modems), cmp.Or(f.Seconds, byText)
+}
+
+// try returns the first try by the warning's strongest way for one of some people, and when he has the words.
+func (f *forecast) try(k int, e entry, people []*person) (first given, words time.Duration) {
+	text, rings := f.give(k, people, api.BySMS), f.Way == api.ByCall
+	if enough := !rings && text.from < TextWithin; enough || e.state == answered && f.of.Voice.Seconds == 0 {
+		return text, text.to
+	}
+	first, words = f.give(k, people, api.ByCall), text.to
+	if first.by.way == ByLine && f.of.Voice.Seconds > 0 {
+		words = min(words, first.to)
+	}
+	if !rings && text.to <= first.to {
+		first = text
+	}
+	return first, words
+}
+
+// give makes the first try of the first person whom a way reaches, unless he has had it.
+func (f *forecast) give(k int, people []*person, way string) given {
+	rests := func(p *person) bool { return f.Way != api.ByCall && f.resting(p.id) != "" }
+	at := slices.IndexFunc(people, func(p *person) bool { return p.reachable(way) && !rests(p) })
 	switch {
-	case ok:
-		f.add(by)
-		return ""
-	case !p.reachable(way):
-		return "no_number"
-	case len(order) == 0:
-		return string(noWay)
+	case at < 0 && rests(people[0]):
+		return given{span: span{never, never}, whyNot: string(resting)}
+	case f.Way == byPage:
+		return given{}
+	case at < 0:
+		return given{span: span{never, never}, whyNot: "no_number"}
 	}
-	return "budget"
+	key, order := tryKey{people[at].id, way}, f.senders.order(k, people[at], way)
+	if way == api.ByCall && f.Way != way {
+		order = f.senders.shared(k, ByLine)
+	}
+	g, known := f.given[key]
+	if known || f.of.history(key.person, way).made > 0 {
+		return g
+	}
+	switch g.by, g.span = f.add(order); {
+	case len(order) == 0:
+		g.whyNot = string(noWay)
+	case g.from == never:
+		g.whyNot = "budget"
+	case g.by.way != ByLine:
+		f.modems[g.by.station] = true
+	}
+	f.given[key] = g
+	return g
 }

@@ -2,18 +2,23 @@ package warning
 
 import (
 	"maps"
+	"slices"
 	"time"
 
 	"hivemesh/node/api"
+	"hivemesh/node/internal/incident/presence"
 )
 
 // How long a try takes its line or modem, on average.
 const (
-	lineCall  = 28 * time.Second
+	lineCall  = 28 * time.Second // without a recording
 	modemCall = 40 * time.Second
-	modemText = 12 * time.Second // of two parts
+	modemPart = 6 * time.Second // of a text
+	// A part has partChars characters. A text has about textFrame besides the issuer and the advice.
+	partChars, textFrame = 67, 85
 	// platformSpeed is how many texts a text platform takes while a modem sends one.
 	platformSpeed = 50
+	never         = 1000 * time.Hour
 )
 
 // spareLines are kept free of warnings by a line of spareFrom or more, so that an alarm's first calls need not wait for a hang-up.
@@ -27,40 +32,67 @@ func LinesOf(lines int) int {
 	return lines
 }
 
-// load is how long the county's senders would be busy with some tries.
+// load is how long the county's senders would be busy with some tries of a warning.
 type load struct {
+	of      *book
 	senders senders
 	tries   map[sender]int
-	busy    map[sender]time.Duration
+	queues  map[sender][]span // several warnings may share them
 }
 
-func newLoad(s senders, spent map[sender]int) load {
-	l := load{senders: s, tries: map[sender]int{}, busy: map[sender]time.Duration{}}
-	maps.Copy(l.tries, spent)
+// span is when a try begins and ends, from now. In a queue it ends when its sender can begin the next.
+type span struct{ from, to time.Duration }
+
+func newLoad(s senders, b *book) load {
+	l := load{of: b, senders: s, tries: map[sender]int{}, queues: map[sender][]span{}}
+	maps.Copy(l.tries, b.spent)
 	return l
 }
 
-// senderOf returns the first that has budget left.
-func (l load) senderOf(order []sender) (sender, bool) {
-	for _, s := range order {
-		if l.tries[s] < l.senders.budget(s) {
-			return s, true
-		}
+// start returns when a sender would begin its next try, and whether its SIM card holds that back.
+func (l load) start(by sender) (at time.Duration, held bool) {
+	w, queue := l.senders.ways[by.station], l.queues[by]
+	switch anHour := int(w.Card[len(w.Card)-1]); {
+	case l.tries[by] >= l.senders.budget(by):
+		return never, true
+	case by.way != api.BySMS, w.Platform, anHour == 0:
+	case len(queue) >= int(w.CardDay):
+		return never, true
+	case len(queue) >= anHour:
+		at = queue[len(queue)-anHour].from + time.Hour
+	default:
+		at = presence.CardStep * time.Duration(slices.IndexFunc(w.Card[:], func(left uint32) bool { return int(left) > len(queue) }))
 	}
-	return sender{}, false
+	if len(queue) == 0 {
+		return at, at > 0
+	}
+	return max(at, queue[len(queue)-1].to), at > 0
 }
 
-// add gives a sender one more try.
-func (l load) add(by sender) {
-	takes := modemText
+// add gives one more try to the first sender that is not held back, or else to the one that can begin first.
+func (l load) add(order []sender) (by sender, s span) {
+	s = span{never, never}
+	for _, one := range order {
+		if at, held := l.start(one); !held {
+			by, s.from = one, at
+			break
+		} else if at < s.from {
+			by, s.from = one, at
+		}
+	}
+	parts := (textFrame+len([]rune(l.of.Terms.Issuer+l.of.Terms.Advice)))/partChars + 1
+	takes, atOnce := time.Duration(parts)*modemPart, 1
 	switch w := l.senders.ways[by.station]; {
+	case s.from == never:
+		return by, s
 	case by.way == ByLine:
-		takes = lineCall / time.Duration(max(LinesOf(int(w.Lines)), 1))
+		takes, atOnce = lineCall+time.Duration(l.of.Voice.Seconds)*time.Second, max(LinesOf(int(w.Lines)), 1)
 	case by.way == api.ByCall:
 		takes = modemCall
 	case w.Platform:
 		takes /= platformSpeed
 	}
 	l.tries[by]++
-	l.busy[by] += takes
+	l.queues[by] = append(l.queues[by], span{s.from, s.from + takes/time.Duration(atOnce)})
+	return by, span{s.from, s.from + takes}
 }

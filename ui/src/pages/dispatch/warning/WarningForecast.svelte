@@ -8,7 +8,7 @@
   const reasons = ['budget', 'no_number', 'no_way', 'resting'] as const;
   const list = (names: string[]): string => names.join(say('roll.and'));
   const lack = $derived(say(f.way === 'call' ? 'roll.forecast.lack.call' : 'roll.forecast.lack.sms'));
-  const means = $derived({ n: Math.max(1, Math.ceil(f.seconds / 60)), lines: f.lines, modems: f.modems });
+  const minutes = (seconds: number): { n: number } => ({ n: Math.ceil(seconds / 60) });
 </script>
 
 <section aria-label={say('roll.forecast')}>
@@ -19,13 +19,17 @@
       <p><strong>{say('roll.forecast.no_means')}</strong></p>
     {:else}
       <p>{say(f.way === 'sms' && f.lines ? 'roll.forecast.way.sms_or_line' : `roll.forecast.way.${f.way}`)}</p>
-      {#if f.way !== 'page' && f.people}<p>{say(f.seconds ? 'roll.forecast.time' : 'roll.forecast.means', means)}</p>{/if}
+      {#if f.way !== 'page' && f.people}<p>{say('roll.forecast.means', { lines: f.lines, modems: f.modems })}</p>{/if}
+      {#if f.called_seconds && f.called_seconds !== f.words_seconds}<p>{say('roll.forecast.called', minutes(f.called_seconds))}</p>{/if}
+      {#if f.words_seconds}<p><strong>{say('roll.forecast.words', minutes(f.words_seconds))}</strong></p>{/if}
     {/if}
   </div>
   {#if f.lacks}<p class="notice">{f.lacks[chosen.language]}</p>{/if}
-  {#if f.nobody?.length}
-    <p class="notice"><strong>{say('roll.forecast.nobody', { n: f.nobody.length })}</strong> {list(f.nobody.map((v) => v.name))}</p>
-  {/if}
+  {#if f.voice_seconds}<p class="notice">{say('roll.forecast.voice', minutes(f.voice_seconds))}</p>{/if}
+  {#each (['nobody', 'wordless'] as const).filter((left) => f[left]?.length) as left (left)}
+    {@const names = f[left]?.map((v) => v.name) ?? []}
+    <details class="notice" open={left === 'nobody' || names.length <= 12}><summary><strong>{say(`roll.forecast.${left}`, { n: names.length })}</strong></summary> {list(names)}</details>
+  {/each}
   {#each reasons as why (why)}
     {@const missed = f.unreached?.filter((m) => m.why === why) ?? []}
     {#if missed.length}
