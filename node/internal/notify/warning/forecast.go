@@ -34,6 +34,9 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	next.WarningSet = set
 	f := r.forecastOf(&next)
 	f.AsksAgain = asksAgain
+	if old == nil {
+		f.Like = r.like(who, set.Terms)
+	}
 	if set.Voice.Seconds == 0 && !r.plain() {
 		set.Voice.Seconds = usualVoice
 		if with := r.forecastOf(&next); 2*with.Words < f.Words || len(with.Wordless) < len(f.Wordless) {
@@ -49,9 +52,9 @@ const usualVoice = 20
 // forecastOf tries the villages of the graver warnings, then those of a book, and then its other people.
 func (r *Room) forecastOf(b *book) api.WarningForecast {
 	queues := map[sender][]span{}
-	for _, other := range r.current() {
-		if other.Warning != b.Warning && other.open(r.bell.Now()) && graverFirst(other.Terms, b.Terms) < 0 {
-			r.tryVillages(r.rollOf(other), queues)
+	for _, other := range r.openRolls() {
+		if other.Warning != b.Warning && graverFirst(other.Terms, b.Terms) < 0 {
+			r.tryVillages(other, queues)
 		}
 	}
 	one := newRoll(b, r.county(planKeptFor))
@@ -103,7 +106,7 @@ func (r *Room) tryVillages(of roll, queues map[sender][]span) *forecast {
 	f.Way, f.queues, f.modems = wayOf(of.Terms), queues, map[alerts.StationID]bool{}
 	f.checkWays(r.cfg.LineLacks(of.Terms))
 	for k, e := range of.entries {
-		if e.state == answered && !e.lacksWords {
+		if e.settled() {
 			continue
 		}
 		f.Villages++
@@ -123,10 +126,8 @@ func (r *Room) tryVillages(of roll, queues map[sender][]span) *forecast {
 // owed returns a village's people who have tries to come: of one that has answered, those who did.
 func (f *forecast) owed(e entry) []*person {
 	return slices.DeleteFunc(slices.Clone(e.people), func(p *person) bool {
-		if e.state == answered {
-			return !e.lacksWords || f.of.answerOf(p.id, e.id) != gotIt
-		}
-		return f.of.answerOf(p.id, e.id) != "" || f.of.history(p.id, f.Way).usedUp()
+		asked := e.state != answered && f.of.answerOf(p.id, e.id) == "" && !f.of.history(p.id, f.Way).usedUp()
+		return !asked && (e.settled() || !f.of.lacksWords(p.id, e.id))
 	})
 }
 
