@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"hivemesh/node/api"
+	"hivemesh/node/internal/notify/phrases"
 	"hivemesh/node/notifiers/modem/modemsim"
 )
 
@@ -48,12 +49,16 @@ func (n *night) reasonStands(c *lineCall) bool {
 	case forClosing: // or a summons that was handed over just as its alarm ended
 		return n.alarms[c.about] == nil || slices.Contains(n.accepted(n.alarms[c.about]), p)
 	}
-	if slices.ContainsFunc(n.warning.changed, func(at time.Time) bool { return !at.Before(c.asked) && !at.After(c.dropped) }) {
+	w := n.warningOf(c.hazards()[0])
+	if slices.ContainsFunc(w.changed, func(at time.Time) bool { return !at.Before(c.asked) && !at.After(c.dropped) }) {
 		return false
 	}
-	row := n.rowOf(p.village)
+	if c.says(phrases.WarningOver) {
+		return !n.wasTextedEnd(p, w)
+	}
+	row := n.rowIn(w, p.village)
 	answered := slices.ContainsFunc(row.People, func(one api.WarningPerson) bool { return one.Phone == p.number && one.Answer != "" })
-	return n.warning.open && !answered && (row.Answer == nil || row.Answer.At.Before(c.asked.Add(-slack)))
+	return w.open && !answered && (row.Answer == nil || row.Answer.At.Before(c.asked.Add(-slack)))
 }
 
 // checkDrops allows a call to be hung up for a higher one among a wave's first, which is dialled at once: to the same person, or
@@ -153,10 +158,10 @@ func (n *night) checkTexts() {
 			n.broke(allowances, "the card has sent %d %s in a day", len(texts), what)
 		}
 	}
-	all, aDay := n.texts(), *cmp.Or(n.ways.CardPerDay, new(cardTextsADay))
-	check("texts", all, cardTextsAnHour, aDay)
+	all, anHour, aDay := n.texts(), *cmp.Or(n.ways.CardPerHour, new(cardTextsAnHour)), *cmp.Or(n.ways.CardPerDay, new(cardTextsADay))
+	check("texts", all, anHour, aDay)
 	warnings := slices.DeleteFunc(slices.Clone(all), func(m modemsim.Message) bool { return !isWarningText(m) })
-	check("texts of the warning", warnings, cardTextsAnHour*4/5, aDay*4/5)
+	check("texts of the warning", warnings, anHour*4/5, aDay*4/5)
 	if summonses := count(all, isSummonsText); summonses > *n.ways.SMSPerDay {
 		n.broke(allowances, "%d people were summoned by text, with a budget of %d", summonses, *n.ways.SMSPerDay)
 	}

@@ -153,6 +153,11 @@ func (c *exchangeCounty) dispatcherDoes(in alerts.IncidentID, action alerts.Body
 	}
 }
 
+// record returns the hash of a desk's recording.
+func (c *exchangeCounty) record(length time.Duration) alerts.Hash {
+	return must(c.post.attachments.KeepPhoto(roomtest.Hum(330, length)))
+}
+
 func sipLines(lines int) Notifiers { return Notifiers{SIP: &config.SIP{Lines: lines}} }
 
 // villageOf returns the floodVillage of a row of the roll.

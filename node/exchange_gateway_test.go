@@ -22,10 +22,11 @@ const (
 	hangUpPackets = 2
 )
 
-// The lengths of calls, as in TestTheFloodNight.
+// The lengths of calls, as in TestTheFloodNight. A desk's recording adds its own.
 const (
-	talkTakes = 25 * time.Second
-	ringTakes = 35 * time.Second
+	pickUpTakes = 10 * time.Second
+	talkTakes   = 25 * time.Second
+	ringTakes   = 35 * time.Second
 )
 
 // spokenPhrases are recorded as tones of different lengths, so that a call shows what it is about.
@@ -39,7 +40,40 @@ func spokenPhrases() []alerts.PhraseID {
 	for k := range floodBoxes {
 		ids = append(ids, alerts.PlacePhrase(floodVillage(k)))
 	}
+	for _, w := range []phrases.Word{
+		phrases.Drill, phrases.WarningOver, phrases.WarningHolds, phrases.WarningWord("flood"), phrases.WarningWord("rainstorm"), phrases.WarningWord("gale"),
+	} {
+		ids = append(ids, w.ID())
+	}
 	return ids
+}
+
+// shortestOrder is longer than any phrase. A listener tells the desk's recordings apart by their lengths.
+const shortestOrder = 5 * time.Second
+
+func lengthOf(samples int) time.Duration {
+	return time.Duration(samples) * time.Second / media.VoiceRate
+}
+
+// spoken is what a call says besides its topic.
+type spoken struct {
+	phrases  []alerts.PhraseID
+	order    time.Duration // the length of the desk's recording; 0: there is none
+	orderEnd time.Duration // from the start of the call's sound
+}
+
+func (s spoken) says(w phrases.Word) bool { return slices.Contains(s.phrases, w.ID()) }
+
+// hazards returns those that are named, in order.
+func (s spoken) hazards() (out []string) {
+	for _, id := range s.phrases {
+		for _, hazard := range []string{"flood", "rainstorm", "gale"} {
+			if id == phrases.WarningWord(hazard).ID() {
+				out = append(out, hazard)
+			}
+		}
+	}
+	return out
 }
 
 const phraseStep = 100 * time.Millisecond
@@ -60,10 +94,10 @@ type topic struct{ category, village string }
 func (t topic) String() string { return t.category + " in " + t.village }
 
 // understand returns what a listener makes of a call.
-func understand(sound []int16) (why purpose, about topic) {
+func understand(sound []int16) (why purpose, about topic, said spoken) {
 	const pause = media.VoiceRate / 10
 	ids, length, quiet := spokenPhrases(), 0, 0
-	for _, sample := range slices.Concat(sound, make([]int16, pause)) {
+	for k, sample := range slices.Concat(sound, make([]int16, pause)) {
 		if sample != 0 {
 			length, quiet = length+quiet+1, 0
 			continue
@@ -74,8 +108,14 @@ func understand(sound []int16) (why purpose, about topic) {
 		if quiet < pause {
 			continue
 		}
-		lasted := (time.Duration(length) * time.Second / media.VoiceRate).Round(phraseStep)
+		lasted := lengthOf(length).Round(phraseStep)
+		length, quiet = 0, 0
+		if lasted >= shortestOrder {
+			said.order, said.orderEnd = lasted, lengthOf(k-pause)
+			continue
+		}
 		id := ids[(lasted-phraseLength(0))/phraseStep]
+		said.phrases = append(said.phrases, id)
 		switch part, of := id.Split(); {
 		case id == phrases.Keys.ID():
 			why = forAlarm
@@ -86,9 +126,8 @@ func understand(sound []int16) (why purpose, about topic) {
 		case !strings.HasPrefix(of, "call-"):
 			about.category = of
 		}
-		length, quiet = 0, 0
 	}
-	return why, about
+	return why, about, said
 }
 
 // lineCall is a call as the gateway sees it. A time is zero until it has come.
@@ -97,6 +136,7 @@ type lineCall struct {
 	to    string
 	why   purpose
 	about topic
+	spoken
 
 	asked   time.Time // the station has handed it to the line
 	dialled time.Time // the pace has let it out
@@ -105,7 +145,10 @@ type lineCall struct {
 	failed  bool      // the gateway was gone
 	cause   error     // of the hang-up
 	reply   reaction
+	played  time.Duration // of its sound, to somebody who has picked up
 }
+
+func (c *lineCall) heardOrder() bool { return c.order > 0 && c.played >= c.orderEnd }
 
 // whole reports whether the call has run, or still runs, its course.
 func (c *lineCall) whole() bool { return c.dropped.IsZero() && !c.failed }
@@ -125,13 +168,21 @@ const (
 	listens
 	pressesOne
 	pressesTwo
+	pressesAtOnce // 1, right after picking up
+	hangsUpEarly  // two seconds after he has pressed 1 at once
 )
 
-func (r reaction) takes() time.Duration {
-	if r == letsItRing {
+// takes returns how long a call lasts unless the station hangs up. A key ends it once so much has been played.
+func (c *lineCall) takes(r reaction, whole time.Duration) time.Duration {
+	switch r {
+	case letsItRing:
 		return ringTakes
+	case pressesAtOnce:
+		return pickUpTakes + whole + time.Second
+	case hangsUpEarly:
+		return pickUpTakes + 2*time.Second
 	}
-	return talkTakes
+	return talkTakes + c.order
 }
 
 var errGatewayGone = errors.New("the gateway is gone")
@@ -215,7 +266,7 @@ func (g *pacedGateway) news() (changes []lineCall) {
 
 func (g *pacedGateway) Call(ctx context.Context, to string, s sipline.Speech) (state sipline.State, err error) {
 	c, gone := &lineCall{to: to, asked: time.Now()}, g.outage()
-	c.why, c.about = understand(s.Say)
+	c.why, c.about, c.spoken = understand(s.Say)
 	g.note(c)
 	defer func() {
 		c.ended, c.failed = time.Now(), err != nil
@@ -245,10 +296,18 @@ func (g *pacedGateway) Call(ctx context.Context, to string, s sipline.Speech) (s
 		return sipline.NoAnswer, errGatewayGone
 	case c.dropped = <-cancelled:
 		c.cause = context.Cause(ctx)
-	case <-time.After(reply.takes()):
-		c.reply, state = reply, finishCall(s, reply)
+	case <-time.After(c.takes(reply, lengthOf(s.Whole))):
+		c.reply = reply
+	}
+	if reply != letsItRing {
+		c.played = max(time.Since(c.dialled)-pickUpTakes, 0)
 	}
 	g.note(c)
+	if heard := c.played >= lengthOf(s.Whole); heard && c.dropped.IsZero() {
+		state = finishCall(s, reply)
+	} else if heard && s.Whole > 0 {
+		state = sipline.HeardOut
+	}
 	g.send(hangUpPackets)
 	return state, nil
 }
@@ -260,6 +319,6 @@ func finishCall(s sipline.Speech, reply reaction) sipline.State {
 	case reply == listens || s.OnKey == nil:
 		return sipline.HeardOut
 	}
-	s.OnKey(reply == pressesOne)
+	s.OnKey(reply != pressesTwo)
 	return sipline.KeyPressed
 }

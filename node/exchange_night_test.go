@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"hivemesh/alerts"
-	"hivemesh/node/api"
 )
 
 var (
@@ -53,7 +52,8 @@ type night struct {
 	story   []string
 	faults  map[string]int // by promise
 	printed map[string]int // by format
-	warning nightWarning
+	warning *nightWarning  // the flood
+	orders
 	alarms  map[topic]*nightAlarm
 	unheard []*incoming
 	watch   lineWatch
@@ -67,14 +67,6 @@ type plannedStep struct {
 	do func()
 }
 
-type nightWarning struct {
-	id      string
-	draft   api.WarningDraft
-	open    bool
-	asked   time.Time   // when the tries last began anew
-	changed []time.Time // by the desk, in any way
-}
-
 func newNight(t *testing.T, seed uint64) *night {
 	n := &night{seed: seed, rng: rand.New(rand.NewPCG(seed, 0)), faults: map[string]int{}, printed: map[string]int{}, alarms: map[topic]*nightAlarm{}, watch: newLineWatch()}
 	n.ways = sipLines(oneOf(n.rng, 30, 30, 30, 12, 8))
@@ -82,6 +74,8 @@ func newNight(t *testing.T, seed uint64) *night {
 	n.ways.SIP.CallsPerDay, n.ways.SMSPerDay = new([]int{150, 300, 1000}[seed%3]), new(oneOf(n.rng, 60, 200))
 	if seed%3 == 2 { // a night is too short for the usual limit
 		n.ways.CardPerDay = new(250)
+	} else if seed%3 == 1 { // texts go on all night
+		n.ways.CardPerHour = new(700)
 	}
 	people := floodCadres()
 	for k := range floodBoxes {
@@ -99,6 +93,7 @@ func newNight(t *testing.T, seed uint64) *night {
 		people = append(people, &inhabitant{id: alerts.PersonID(fmt.Sprint("officer-", k)), number: fmt.Sprint("1350000000", k), role: alerts.Officer, home: post})
 	}
 	n.exchangeCounty = openExchangeCounty(t, n.ways, people, n.react)
+	n.prepareOrders()
 	n.began = time.Now()
 	n.lineSince, n.modemSince = n.began, n.began
 	n.tell("%d lines with %d calls a day; %d texts a day", n.ways.SIP.Lines, *n.ways.SIP.CallsPerDay, *n.ways.SMSPerDay)
@@ -124,6 +119,9 @@ func (n *night) react(c lineCall) reaction {
 func reactionBy(c lineCall, luck int) reaction {
 	var one, two, listen int // in a hundred
 	switch {
+	case c.to == wrongNumber:
+	case c.why == forWarning && luck < 15:
+		return []reaction{pressesAtOnce, pressesAtOnce, hangsUpEarly}[luck%3]
 	case c.why == forWarning:
 		one, two, listen = 85, 3, 2
 	case c.why == forClosing:
@@ -172,10 +170,7 @@ func (n *night) broke(promise, format string, args ...any) {
 // plan puts most of the night into the minutes after the villages are asked, while the line is full.
 func (n *night) plan() {
 	changed, again, ended := n.between(22*time.Minute, 28*time.Minute), n.between(44*time.Minute, 48*time.Minute), n.between(55*time.Minute, 62*time.Minute)
-	n.at(n.began, n.sendWarning)
-	n.at(changed, n.changeWarning)
-	n.at(again, func() { n.stepWarning("call_again") })
-	n.at(ended, func() { n.stepWarning("end") })
+	n.planOrders(changed, again, ended)
 	busy := func() time.Time {
 		return n.between(0, 5*time.Minute).Add(oneOf(n.rng, n.began, n.began, changed, changed, again, ended).Sub(n.began))
 	}
@@ -223,33 +218,6 @@ func (n *night) planOutages(gateway, modem time.Time) {
 	})
 }
 
-func (n *night) sendWarning() {
-	w := &n.warning
-	w.draft = n.floodDraft(post, "centre", []string{"orange", "red"}[n.seed%2])
-	w.id, w.open, w.asked = must(n.post.warnings.Send(n.t.Context(), n.desk, w.draft)).ID, true, time.Now()
-	n.tell("the desk sends a warning: %s", w.draft.Terms.Level)
-}
-
-func (n *night) changeWarning() {
-	w := &n.warning
-	w.draft.Version, w.draft.AskAgain, w.draft.Terms.Advice = n.roll().Warning.Version, true, "安置点进水，改去中学"
-	if n.seed%4 == 0 {
-		w.draft.Terms.Level = "red"
-	}
-	must(n.post.warnings.Change(n.t.Context(), n.desk, w.id, w.draft))
-	w.asked, w.changed = time.Now(), append(w.changed, time.Now())
-	n.tell("the desk changes the warning and asks every village again: %s", w.draft.Terms.Level)
-}
-
-func (n *night) stepWarning(step string) {
-	w := &n.warning
-	must(n.post.warnings.Step(n.t.Context(), n.desk, w.id, api.WarningStep{Version: n.roll().Warning.Version, Step: step}))
-	w.open, w.asked, w.changed = step != "end", time.Now(), append(w.changed, time.Now())
-	n.tell("the desk takes the warning's step %s", step)
-}
-
-func (n *night) roll() api.WarningRoll { return must(n.post.warnings.Roll(n.desk, n.warning.id)) }
-
 func (n *night) planFire(village string, at time.Time, lasts time.Duration) {
 	var fire alerts.IncidentID
 	n.at(at, func() {
@@ -283,7 +251,7 @@ func (n *night) callAgain(a *nightAlarm) {
 
 // play looks at the county once a second.
 func (n *night) play() {
-	for tick := n.began; tick.Before(n.began.Add(nightLasts)); tick = tick.Add(time.Second) {
+	for tick := n.began; tick.Before(n.began.Add(nightLasts)) || n.endsGoOn(); tick = tick.Add(time.Second) {
 		time.Sleep(time.Until(tick))
 		n.look()
 		for len(n.agenda) > 0 && !n.agenda[0].at.After(time.Now()) {
@@ -294,6 +262,7 @@ func (n *night) play() {
 	}
 	n.checkDrops()
 	n.checkClosingCalls()
+	n.checkEnds()
 	n.checkTexts()
 	n.checkBudgets()
 	for _, in := range n.unheard {
@@ -310,7 +279,7 @@ func (n *night) summarise() {
 			counts["hung up"]++
 		}
 	}
-	n.t.Logf("calls %v; %d texts; %d alarms", counts, len(n.texts()), len(n.alarms))
+	n.t.Logf("calls %v; %d texts; %d alarms; checked %v", counts, len(n.texts()), len(n.alarms), n.checked)
 	if n.t.Failed() {
 		for _, line := range n.story {
 			n.t.Log(line)

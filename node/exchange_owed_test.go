@@ -82,6 +82,7 @@ func (n *night) look() {
 	n.lookAtAlarms()
 	n.lookAtLine()
 	n.lookForWords()
+	n.lookAtRolls()
 	if n.lineSince.IsZero() || time.Since(n.lineSince) < 20*time.Second { // the modem has been given calls meanwhile
 		n.watch.since = nil
 		return
@@ -356,7 +357,7 @@ func (n *night) owedVillages() (out []string) {
 	engaged := func(p *inhabitant) bool { return n.inCall(p) != nil || n.rests(p) }
 	for _, village := range slices.Sorted(maps.Keys(n.watch.villages)) {
 		switch people := n.watch.villages[village]; {
-		case n.watch.reached[village] == w.asked:
+		case n.watch.reached[village] == w.asked, !w.holdsFor(village, time.Now()):
 		case slices.ContainsFunc(people, tried):
 			n.watch.reached[village] = w.asked
 		case !slices.ContainsFunc(people, engaged):

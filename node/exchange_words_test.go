@@ -51,10 +51,7 @@ func (n *night) lookForWords() {
 
 func (n *night) sendsText(from, words string) { n.phones.Phone(from).Send(modemNumbers[post], words) }
 
-func (n *night) rowOf(village string) api.WarningRow {
-	rows := n.roll().Rows
-	return rows[slices.IndexFunc(rows, func(r api.WarningRow) bool { return villageOf(r) == village })]
-}
+func (n *night) rowOf(village string) api.WarningRow { return n.rowIn(n.warning, village) }
 
 func (n *night) onRow(village, words string) bool {
 	return slices.ContainsFunc(n.rowOf(village).Replies, func(r api.WarningReply) bool { return !r.Read && strings.Contains(r.Text, words) })
@@ -71,7 +68,7 @@ func (n *night) inIncident(words string) bool {
 // planWords has somebody text or ring. k makes the words unique.
 func (n *night) planWords(k int, at time.Time) {
 	news := fmt.Sprintf(oneOf(n.rng, "河堤%d号桩漏水了，快派人来", "还有%d户不肯走", "%d号桥断了！！"), 100+k)
-	cadre := n.people[floodNumber(floodBoxes+n.rng.IntN(floodPeople-floodBoxes))]
+	cadre := n.plainCadre()
 	switch kind := n.rng.IntN(10); {
 	case kind < 4:
 		before := oneOf(n.rng, "", "收到，", "收到 ", "好的，", "1 ", "不在村里，")
@@ -109,7 +106,7 @@ func (n *night) cadreAnswers(k int, answer string) {
 	for _, row := range n.roll().Rows {
 		for _, one := range row.People {
 			p := n.people[one.Phone]
-			if one.Answer == "" && p.home == post && n.textedSince(p, n.warning.asked.Add(time.Minute)) {
+			if one.Answer == "" && p.home == post && hasOneWarning(p) && n.textedSince(p, n.warning.asked.Add(time.Minute)) {
 				asked = append(asked, p)
 			}
 		}

@@ -46,9 +46,6 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	return f, nil
 }
 
-// usualVoice is how many seconds a desk needs to say an order.
-const usualVoice = 20
-
 // forecastOf tries the villages of the graver warnings, then those of a book, and then its other people.
 func (r *Room) forecastOf(b *book) api.WarningForecast {
 	queues := map[sender][]span{}
@@ -57,25 +54,15 @@ func (r *Room) forecastOf(b *book) api.WarningForecast {
 			r.tryVillages(other, queues)
 		}
 	}
-	one := newRoll(b, r.county(planKeptFor))
-	f := r.tryVillages(one, queues)
-	f.tryPeople(one)
-	return f.WarningForecast
+	return r.tryVillages(newRoll(b, r.county(planKeptFor)), queues).tryPeople()
 }
 
 type forecast struct {
 	api.WarningForecast
 	load
 	resting func(alerts.PersonID) string
-	given   map[tryKey]given
+	given   map[tryKey]span
 	modems  map[alerts.StationID]bool
-}
-
-// given is a person's first try by one way.
-type given struct {
-	span
-	by     sender
-	whyNot string // nobody makes it
 }
 
 // seconds returns 0 for never.
@@ -102,7 +89,7 @@ func (f *forecast) checkWays(lacks error) {
 
 // tryVillages gives one text and one call to each village that has yet to answer, or lacks the words.
 func (r *Room) tryVillages(of roll, queues map[sender][]span) *forecast {
-	f := &forecast{load: newLoad(r.senders(), of.book), resting: r.bell.People.Resting(r.bell.Now()), given: map[tryKey]given{}}
+	f := &forecast{load: newLoad(r.senders(), of), resting: r.bell.People.Resting(r.bell.Now()), given: map[tryKey]span{}}
 	f.Way, f.queues, f.modems = wayOf(of.Terms), queues, map[alerts.StationID]bool{}
 	f.checkWays(r.cfg.LineLacks(of.Terms))
 	for k, e := range of.entries {
@@ -132,9 +119,9 @@ func (f *forecast) owed(e entry) []*person {
 }
 
 // tryPeople gives everybody his first try, and notes why if nobody makes it.
-func (f *forecast) tryPeople(of roll) {
+func (f *forecast) tryPeople() api.WarningForecast {
 	seen, byText := map[alerts.PersonID]bool{}, 0
-	for k, e := range of.entries {
+	for k, e := range f.of.entries {
 		for _, p := range slices.DeleteFunc(f.owed(e), func(p *person) bool { return seen[p.id] }) {
 			seen[p.id] = true
 			first, words := f.try(k, e, []*person{p})
@@ -145,10 +132,11 @@ func (f *forecast) tryPeople(of roll) {
 		}
 	}
 	f.People, f.Modems, f.Seconds = len(seen), len(f.modems), cmp.Or(f.Seconds, byText)
+	return f.WarningForecast
 }
 
 // try returns the first try by the warning's strongest way for one of some people, and when he has the words.
-func (f *forecast) try(k int, e entry, people []*person) (first given, words time.Duration) {
+func (f *forecast) try(k int, e entry, people []*person) (first span, words time.Duration) {
 	text, rings := f.give(k, people, api.BySMS), f.Way == api.ByCall
 	if enough := !rings && text.from < TextWithin; enough || e.state == answered && f.of.Voice.Seconds == 0 {
 		return text, text.to
@@ -164,33 +152,26 @@ func (f *forecast) try(k int, e entry, people []*person) (first given, words tim
 }
 
 // give makes the first try of the first person whom a way reaches, unless he has had it.
-func (f *forecast) give(k int, people []*person, way string) given {
+func (f *forecast) give(k int, people []*person, way string) span {
 	rests := func(p *person) bool { return f.Way != api.ByCall && f.resting(p.id) != "" }
 	at := slices.IndexFunc(people, func(p *person) bool { return p.reachable(way) && !rests(p) })
 	switch {
 	case at < 0 && rests(people[0]):
-		return given{span: span{never, never}, whyNot: string(resting)}
+		return notMade(string(resting))
 	case f.Way == byPage:
-		return given{}
+		return span{}
 	case at < 0:
-		return given{span: span{never, never}, whyNot: "no_number"}
+		return notMade("no_number")
 	}
 	key, order := tryKey{people[at].id, way}, f.senders.order(k, people[at], way)
 	if way == api.ByCall && f.Way != way {
 		order = f.senders.shared(k, ByLine)
 	}
-	g, known := f.given[key]
-	if known || f.of.history(key.person, way).made > 0 {
-		return g
+	if _, known := f.given[key]; !known && f.of.history(key.person, way).made == 0 {
+		f.given[key] = f.add(order)
 	}
-	switch g.by, g.span = f.add(order); {
-	case len(order) == 0:
-		g.whyNot = string(noWay)
-	case g.from == never:
-		g.whyNot = "budget"
-	case g.by.way != ByLine:
-		f.modems[g.by.station] = true
+	if by := f.given[key].by; by.way == way && f.given[key].whyNot == "" { // not a line
+		f.modems[by.station] = true
 	}
-	f.given[key] = g
-	return g
+	return f.given[key]
 }

@@ -18,6 +18,7 @@ const (
 	partChars, textFrame = 67, 85
 	// platformSpeed is how many texts a text platform takes while a modem sends one.
 	platformSpeed = 50
+	usualVoice    = 20 // seconds that a desk needs to say an order
 	never         = 1000 * time.Hour
 )
 
@@ -34,33 +35,37 @@ func LinesOf(lines int) int {
 
 // load is how long the county's senders would be busy with some tries of a warning.
 type load struct {
-	of      *book
+	of      roll
 	senders senders
 	tries   map[sender]int
 	queues  map[sender][]span // several warnings may share them
 }
 
 // span is when a try begins and ends, from now. In a queue it ends when its sender can begin the next.
-type span struct{ from, to time.Duration }
+type span struct {
+	from, to time.Duration
+	by       sender
+	whyNot   string // nobody makes it
+}
 
-func newLoad(s senders, b *book) load {
-	l := load{of: b, senders: s, tries: map[sender]int{}, queues: map[sender][]span{}}
-	maps.Copy(l.tries, b.spent)
+func notMade(why string) span { return span{from: never, to: never, whyNot: why} }
+
+func newLoad(s senders, r roll) load {
+	l := load{of: r, senders: s, tries: map[sender]int{}, queues: map[sender][]span{}}
+	maps.Copy(l.tries, r.spent)
 	return l
 }
 
-// start returns when a sender would begin its next try, and whether its SIM card holds that back.
+// start returns when a sender would begin its next try, and whether its budget or SIM card holds that back.
 func (l load) start(by sender) (at time.Duration, held bool) {
 	w, queue := l.senders.ways[by.station], l.queues[by]
-	switch anHour := int(w.Card[len(w.Card)-1]); {
-	case l.tries[by] >= l.senders.budget(by):
+	anHour := int(w.Card[len(w.Card)-1])
+	switch byCard := by.way == api.BySMS && !w.Platform && anHour > 0; {
+	case l.tries[by] >= l.senders.budget(by), byCard && len(queue) >= int(w.CardDay):
 		return never, true
-	case by.way != api.BySMS, w.Platform, anHour == 0:
-	case len(queue) >= int(w.CardDay):
-		return never, true
-	case len(queue) >= anHour:
+	case byCard && len(queue) >= anHour:
 		at = queue[len(queue)-anHour].from + time.Hour
-	default:
+	case byCard:
 		at = presence.CardStep * time.Duration(slices.IndexFunc(w.Card[:], func(left uint32) bool { return int(left) > len(queue) }))
 	}
 	if len(queue) == 0 {
@@ -70,29 +75,29 @@ func (l load) start(by sender) (at time.Duration, held bool) {
 }
 
 // add gives one more try to the first sender that is not held back, or else to the one that can begin first.
-func (l load) add(order []sender) (by sender, s span) {
-	s = span{never, never}
-	for _, one := range order {
-		if at, held := l.start(one); !held {
-			by, s.from = one, at
+func (l load) add(order []sender) span {
+	s := notMade(string(noWay))
+	for _, by := range order {
+		at, held := l.start(by)
+		if !held || at <= s.from {
+			s.by, s.from, s.whyNot = by, at, "budget"
+		}
+		if !held {
 			break
-		} else if at < s.from {
-			by, s.from = one, at
 		}
 	}
-	parts := (textFrame+len([]rune(l.of.Terms.Issuer+l.of.Terms.Advice)))/partChars + 1
-	takes, atOnce := time.Duration(parts)*modemPart, 1
-	switch w := l.senders.ways[by.station]; {
+	takes, atOnce := modemPart*time.Duration((textFrame+len([]rune(l.of.Terms.Issuer+l.of.Terms.Advice)))/partChars+1), 1
+	switch w := l.senders.ways[s.by.station]; {
 	case s.from == never:
-		return by, s
-	case by.way == ByLine:
+		return s
+	case s.by.way == ByLine:
 		takes, atOnce = lineCall+time.Duration(l.of.Voice.Seconds)*time.Second, max(LinesOf(int(w.Lines)), 1)
-	case by.way == api.ByCall:
+	case s.by.way == api.ByCall:
 		takes = modemCall
 	case w.Platform:
 		takes /= platformSpeed
 	}
-	l.tries[by]++
-	l.queues[by] = append(l.queues[by], span{s.from, s.from + takes/time.Duration(atOnce)})
-	return by, span{s.from, s.from + takes}
+	l.tries[s.by]++
+	l.queues[s.by] = append(l.queues[s.by], span{from: s.from, to: s.from + takes/time.Duration(atOnce)})
+	return span{from: s.from, to: s.from + takes, by: s.by}
 }

@@ -71,7 +71,7 @@ func (c *caller) choose(r roll, ways Ways) (tries []Try, notes []alerts.WarningT
 func (c *caller) newTurn(r roll, ways Ways) *turn {
 	self := c.bell.Self.Station
 	t := &turn{caller: c, roll: r, senders: c.senders(), quiet: map[sender]time.Duration{}, open: c.openRolls(), resting: c.bell.People.Resting(c.bell.Now())}
-	t.room, t.load, t.textIn = map[slot]int{}, newLoad(t.senders, r.book), map[alerts.PersonID]time.Duration{}
+	t.room, t.load, t.textIn = map[slot]int{}, newLoad(t.senders, r), map[alerts.PersonID]time.Duration{}
 	for _, way := range []string{ByLine, api.ByCall, api.BySMS, ByLoudspeaker} {
 		left := t.senders.budget(sender{self, way})
 		if way == ByLoudspeaker {
@@ -139,8 +139,7 @@ func (t *turn) noteText(d due) {
 	if d.way != api.BySMS || wayOf(t.roll.Terms) != api.BySMS || t.rests(d) {
 		return
 	}
-	_, text := t.load.add(t.senders.order(d.village, d.who, d.way))
-	t.textIn[d.person] = text.from
+	t.textIn[d.person] = t.load.add(t.senders.order(d.village, d.who, d.way)).from
 }
 
 // textIsLate reports whether a person will have had no text within TextWithin. One that has failed is not tried again soon.
