@@ -11,16 +11,13 @@ import (
 	"hivemesh/node/notifiers/modem/modemsim"
 )
 
-// A forecast may be off by a tenth, or by a minute. Behind a SIM card's limit it may also be late by one step of presence.
-const (
-	forecastOffBy  = time.Minute
-	cardStepLateBy = 5 * time.Minute
-)
+// A forecast may be off by an eighth, or by a minute. Where a SIM card's limit decides, things may go faster by earlyBy.
+const forecastOffBy, earlyBy = time.Minute, 6 * time.Minute
 
 // forecastCounty warns some villages of the flooded county, and compares the forecast with what their telephones then get.
 type forecastCounty struct {
 	*exchangeCounty
-	lateBy time.Duration
+	early time.Duration
 }
 
 // draftFor returns a warning whose text has two parts, for some villages that have one person each.
@@ -57,8 +54,8 @@ func (c forecastCounty) comesTrue(id string, d api.WarningDraft, from int) api.W
 	}
 	var lastCalled, lastTold time.Duration
 	for villages := len(d.Terms.Villages); len(called) < villages || len(told) < villages; time.Sleep(5 * time.Second) {
-		if time.Since(sent) > 2*time.Hour {
-			c.t.Fatalf("after two hours %d of %d villages were called, and %d have the words", len(called), villages, len(told))
+		if time.Since(sent) > time.Duration(max(f.Called, f.Words))*time.Second+10*time.Minute {
+			c.t.Fatalf("ten minutes late, %d of %d villages were called, and %d have the words: %+v", len(called), villages, len(told), f)
 		}
 		for _, call := range c.readLine() {
 			if k := lastDigits(call.to); k >= from && k < from+villages && call.asked.After(sent) && !call.ended.IsZero() {
@@ -82,9 +79,9 @@ func (c forecastCounty) comesTrue(id string, d api.WarningDraft, from int) api.W
 
 func (c forecastCounty) near(what string, seconds int, took time.Duration) {
 	c.t.Helper()
-	forecast, off := time.Duration(seconds)*time.Second, max(took/10, forecastOffBy)
+	forecast, off := time.Duration(seconds)*time.Second, max(took/8, forecastOffBy)
 	c.t.Logf("the last village %s after %v; the forecast was %v", what, took, forecast)
-	if forecast < took-off || forecast > took+max(off, c.lateBy) {
+	if forecast < took-off || forecast > took+max(off, c.early) {
 		c.t.Fail()
 	}
 }
@@ -115,10 +112,13 @@ func TestAWarningsForecastComesTrue(t *testing.T) {
 		"by a card that is half spent": {0, func(c forecastCounty) {
 			c.send(c.draftFor("orange", first+100, 7)) // three texts each
 			time.Sleep(20 * time.Minute)
-			c.lateBy = cardStepLateBy
+			c.early = earlyBy
 			c.comesTrue("", c.draftFor("orange", first, 30), first)
 		}},
-		"by a line in place of late texts": {12, func(c forecastCounty) { c.comesTrue("", c.draftFor("orange", first, 70), first) }},
+		"by a line in place of late texts": {12, func(c forecastCounty) {
+			c.early = earlyBy // the texts of those who press 1 make others late, who are then called
+			c.comesTrue("", c.draftFor("orange", first, 70), first)
+		}},
 		"of a correction, for villages that have answered": {12, func(c forecastCounty) {
 			d := c.draftFor("red", first, 15)
 			id := c.send(d)

@@ -17,12 +17,14 @@ import (
 // gateway stands for the line and its recordings in virtual time; package sipline is tested against real peers. A sample of its
 // sound is a letter.
 type gateway struct {
-	mu      sync.Mutex
-	cfg     sipline.Config
-	down    bool
-	refuses bool
-	lacks   []phrases.Word
-	calls   []*lineCall
+	mu       sync.Mutex
+	cfg      sipline.Config
+	down     bool
+	refuses  bool
+	saysEnds bool // it has the phrases for a warning's end
+	lacks    []phrases.Word
+	order    string // the recording of every warning that has one; empty: it is not here
+	calls    []*lineCall
 }
 
 // lineCall rings for 35 seconds, unless it is picked up.
@@ -93,7 +95,9 @@ func (g *gateway) Call(ctx context.Context, to string, s sipline.Speech) (state 
 			case 'p':
 				state = sipline.HeardOut
 			default:
-				last = s.OnKey(act == '1')
+				if s.OnKey != nil {
+					last = s.OnKey(act == '1')
+				}
 				return sipline.KeyPressed, nil
 			}
 			report(sipline.PickedUp)
@@ -134,13 +138,27 @@ func (g *gateway) CanSay(c phrases.Call) (can bool) {
 func (*gateway) LacksForCalls() error                      { return nil }
 func (*gateway) SayWord(w phrases.Word) []int16            { return sound(spelled[w]) }
 func (*gateway) LacksForWarning(alerts.WarningTerms) error { return nil }
-func (*gateway) ForWarning(phrases.Warning) [][]byte       { return nil }
-func (*gateway) CanSayWarning(w phrases.Warning) bool      { return !w.Ended }
-func (*gateway) SayWarning(w phrases.Warning) phrases.WarningSpeech {
-	if w.ForTownship {
-		return phrases.WarningSpeech{Say: sound("silent")}
+func (g *gateway) recording(context.Context, alerts.WarningVoice) (wav []byte) {
+	g.locked(func() { wav = append(wav, g.order...) })
+	return wav
+}
+func (*gateway) ForWarning(phrases.Warning) [][]byte { return nil }
+func (g *gateway) CanSayWarning(w phrases.Warning) (can bool) {
+	hasOrder := w.Order() != nil
+	g.locked(func() { can = hasOrder || (g.saysEnds || !w.Ended) && !slices.Contains(g.lacks, phrases.WarningKeys) })
+	return can
+}
+func (*gateway) SayWarning(w phrases.Warning) (say []int16, orderEnd int, afterKey []int16) {
+	if w.Ended {
+		return sound("over"), 0, nil
 	}
-	return phrases.WarningSpeech{Say: sound(w.Terms.Hazard), AfterKey: sound("")}
+	if w.ForTownship {
+		return sound("silent"), 0, sound("")
+	}
+	if order := w.Order(); order != nil {
+		return sound(w.Terms.Hazard + " " + string(order)), len(order), sound("")
+	}
+	return sound(w.Terms.Hazard), 0, sound("")
 }
 func (*gateway) Say(c phrases.Call) []int16 {
 	text := c.Category + "@" + c.Place.Grid + " " + spelled[c.Then]
