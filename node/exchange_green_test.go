@@ -1,6 +1,7 @@
 package node
 
 import (
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -33,15 +34,6 @@ func (n *night) lookAtRolls() {
 	}
 }
 
-// peopleOf returns those who are responsible for a village.
-func (n *night) peopleOf(village string) []*inhabitant {
-	k := lastDigits(village)
-	if second := k - floodBoxes + floodVillages; k >= floodBoxes && second < floodPeople {
-		return []*inhabitant{n.people[floodNumber(k)], n.people[floodNumber(second)]}
-	}
-	return []*inhabitant{n.people[floodNumber(k)]}
-}
-
 func (n *night) checkRoll(w *nightWarning) {
 	rows, advice := n.rollOf(w).Rows, w.draft.Terms.Advice
 	n.lookAtLine()
@@ -55,7 +47,7 @@ func (n *night) checkRoll(w *nightWarning) {
 		if row.State != "answered" || w.checked[village] {
 			continue
 		}
-		people := n.peopleOf(village)
+		people := n.responsible[village]
 		if !slices.ContainsFunc(people, func(p *inhabitant) bool { return n.wasAsked(p, w) }) {
 			n.broke(answersFit, "at %s %s has answered the %s warning (%+v), but has had nothing since %s",
 				clockOf(time.Now()), village, w.draft.Terms.Hazard, row.Answer, clockOf(w.askedAll))
@@ -99,7 +91,7 @@ func (n *night) expectTry(village, which string) {
 	n.at(since.Add(triedAnewWithin), func() {
 		idle := len(n.watch.live) < n.ways.SIP.Lines/2 && !n.lineSince.IsZero() && n.lineSince.Before(since)
 		switch {
-		case slices.ContainsFunc(n.peopleOf(village), tried):
+		case slices.ContainsFunc(n.responsible[village], tried):
 			n.checked["tries anew"]++
 		case idle && n.warning.draft.Terms.Level == "red" && n.rowOf(village).State != "answered":
 			n.broke(triedAnew, "%s, %s at %s, has had no try", village, which, clockOf(since))
@@ -159,8 +151,7 @@ func (n *night) wasTextedEnd(p *inhabitant, w *nightWarning) bool {
 }
 
 func (n *night) checkEnds() {
-	for k := range floodPeople {
-		p := n.people[floodNumber(k)]
+	for _, p := range slices.Concat(slices.Collect(maps.Values(n.responsible))...) {
 		got := n.allClearsTo(p)
 		for _, w := range n.warnings {
 			told := slices.ContainsFunc(got, func(a allClear) bool { return a.of == w })

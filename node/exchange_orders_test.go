@@ -77,11 +77,12 @@ func (w *nightWarning) holdsFor(village string, at time.Time) bool {
 
 // orders is what the desks have said in a night, and what pages have shown.
 type orders struct {
-	warnings   []*nightWarning
-	recordings map[time.Duration]string // the advice that each says
-	pages      map[*inhabitant][]pageAnswer
-	township   alerts.Subject
-	checked    map[string]int // how many cases each check has met
+	warnings    []*nightWarning
+	recordings  map[time.Duration]string // the advice that each says
+	pages       map[*inhabitant][]pageAnswer
+	township    alerts.Subject
+	responsible map[string][]*inhabitant // by village
+	checked     map[string]int           // how many cases each check has met
 }
 
 type pageAnswer struct {
@@ -91,6 +92,11 @@ type pageAnswer struct {
 
 func (n *night) prepareOrders() {
 	n.orders = orders{recordings: map[time.Duration]string{}, pages: map[*inhabitant][]pageAnswer{}, checked: map[string]int{}}
+	n.responsible = map[string][]*inhabitant{}
+	for _, p := range n.people {
+		n.responsible[p.village] = append(n.responsible[p.village], p)
+	}
+	delete(n.responsible, "")
 	n.people[wrongNumber] = &inhabitant{id: "stranger", number: wrongNumber, home: post, village: floodVillage(misnumbered)}
 	n.change(post, alerts.StationID(post),
 		api.PersonChange{ID: n.people[floodNumber(misnumbered)].id, Phone: new(wrongNumber)},
