@@ -145,10 +145,15 @@ func (g *gateway) recording(context.Context, alerts.WarningVoice) (wav []byte) {
 func (*gateway) ForWarning(phrases.Warning) [][]byte { return nil }
 func (g *gateway) CanSayWarning(w phrases.Warning) (can bool) {
 	hasOrder := w.Order() != nil
-	g.locked(func() { can = hasOrder || (g.saysEnds || !w.Ended) && !slices.Contains(g.lacks, phrases.WarningKeys) })
+	g.locked(func() {
+		can = hasOrder || !w.Answered && (g.saysEnds || !w.Ended) && !slices.Contains(g.lacks, phrases.WarningKeys)
+	})
 	return can
 }
 func (*gateway) SayWarning(w phrases.Warning) (say []int16, orderEnd int, afterKey []int16) {
+	if w.Ended && len(w.Holds) > 0 {
+		return sound("over, " + w.Holds[0].Hazard + " holds"), 0, nil
+	}
 	if w.Ended {
 		return sound("over"), 0, nil
 	}

@@ -57,7 +57,7 @@ var warningWords = []namedWord{
 	{"warning_frost", alerts.Text{Zh: "霜冻", En: "Frost"}},
 	{"warning_fog", alerts.Text{Zh: "大雾", En: "Fog"}},
 	{"warning_haze", alerts.Text{Zh: "霾", En: "Haze"}},
-	{"warning_road_ice", alerts.Text{Zh: "道路结冰", En: "Icy roads"}},
+	{"warning_road_ice", alerts.Text{Zh: "道路结冰", En: "Road ice"}},
 	{"warning_other", alerts.Text{Zh: "灾害", En: "Other hazard"}},
 }
 
@@ -135,7 +135,7 @@ func (l *Library) CanSayWarning(w Warning) bool {
 	if w.Ended {
 		return !slices.ContainsFunc(append(Drill.when(w.Terms.Drill), WarningWord(w.Terms.Level), WarningOver, WarningHolds), l.lacks)
 	}
-	return l.LacksForWarning(w.Terms) == nil || forTelephone(withinTimeout(w.Order)) != nil
+	return !w.Answered && l.LacksForWarning(w.Terms) == nil || forTelephone(withinTimeout(w.Order)) != nil
 }
 
 // SayWarning returns what a call says, at 8,000 samples a second; nothing unless CanSayWarning. A word that is not here is left
