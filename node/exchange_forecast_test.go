@@ -11,7 +11,8 @@ import (
 	"hivemesh/node/notifiers/modem/modemsim"
 )
 
-// A forecast may be off by an eighth, or by a minute. Where a SIM card's limit decides, things may go faster by earlyBy.
+// A forecast may be too short by a tenth and too long by a quarter, or off by a minute: it allows for calls that ring out, and here
+// everybody picks up the line's. Where a SIM card's limit decides, things may go faster by earlyBy.
 const forecastOffBy, earlyBy = time.Minute, 6 * time.Minute
 
 // forecastCounty warns some villages of the flooded county, and compares the forecast with what their telephones then get.
@@ -79,9 +80,9 @@ func (c forecastCounty) comesTrue(id string, d api.WarningDraft, from int) api.W
 
 func (c forecastCounty) near(what string, seconds int, took time.Duration) {
 	c.t.Helper()
-	forecast, off := time.Duration(seconds)*time.Second, max(took/8, forecastOffBy)
+	forecast, off := time.Duration(seconds)*time.Second, max(took/10, forecastOffBy)
 	c.t.Logf("the last village %s after %v; the forecast was %v", what, took, forecast)
-	if forecast < took-off || forecast > took+max(off, c.early) {
+	if forecast < took-off || forecast > took+max(off, took/4, c.early) {
 		c.t.Fail()
 	}
 }
