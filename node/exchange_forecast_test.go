@@ -117,8 +117,7 @@ func TestAWarningsForecastComesTrue(t *testing.T) {
 			c.comesTrue("", c.draftFor("orange", first, 30), first)
 		}},
 		"by a line in place of late texts": {12, func(c forecastCounty) {
-			c.early = earlyBy // the texts of those who press 1 make others late, who are then called
-			c.comesTrue("", c.draftFor("orange", first, 70), first)
+			c.comesTrue("", c.draftFor("orange", first, 46), first)
 		}},
 		"of a correction, for villages that have answered": {12, func(c forecastCounty) {
 			d := c.draftFor("red", first, 15)

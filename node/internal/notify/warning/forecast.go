@@ -90,7 +90,7 @@ func (f *forecast) checkWays(lacks error) {
 // tryVillages gives one text and one call to each village that has yet to answer, or lacks the words.
 func (r *Room) tryVillages(of roll, queues map[sender][]span) *forecast {
 	f := &forecast{load: newLoad(r.senders(), of), resting: r.bell.People.Resting(r.bell.Now()), given: map[tryKey]span{}}
-	f.Way, f.queues, f.modems = wayOf(of.Terms), queues, map[alerts.StationID]bool{}
+	f.Way, f.queues, f.cards, f.modems = wayOf(of.Terms), queues, true, map[alerts.StationID]bool{}
 	f.checkWays(r.cfg.LineLacks(of.Terms))
 	for k, e := range of.entries {
 		if e.settled() {

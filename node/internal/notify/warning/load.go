@@ -39,6 +39,7 @@ type load struct {
 	senders senders
 	tries   map[sender]int
 	queues  map[sender][]span // several warnings may share them
+	cards   bool              // the SIM cards' limits count. A station that calls waits until a card is really spent
 }
 
 // span is when a try begins and ends, from now. In a queue it ends when its sender can begin the next.
@@ -60,7 +61,7 @@ func newLoad(s senders, r roll) load {
 func (l load) start(by sender) (at time.Duration, held bool) {
 	w, queue := l.senders.ways[by.station], l.queues[by]
 	anHour := int(w.Card[len(w.Card)-1])
-	switch byCard := by.way == api.BySMS && !w.Platform && anHour > 0; {
+	switch byCard := l.cards && by.way == api.BySMS && !w.Platform && anHour > 0; {
 	case l.tries[by] >= l.senders.budget(by), byCard && len(queue) >= int(w.CardDay):
 		return never, true
 	case byCard && len(queue) >= anHour:
