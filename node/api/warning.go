@@ -8,10 +8,11 @@ import (
 
 // WarningList is the answer of GET /v1/warnings.
 type WarningList struct {
-	Warnings []WarningView      `json:"warnings" doc:"open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end"`
+	Warnings []WarningView      `json:"warnings" doc:"open ones first: real before drill, then those to move, then by level. A desk or auditor gets all that are kept and touch its area; others get those for their villages, until an hour after the end"`
 	MaySend  bool               `json:"may_send,omitempty" doc:"the asker is at a desk that may pass warnings on"`
 	Older    []alerts.StationID `json:"older,omitempty" doc:"for desks and admins: stations whose release is too old. No new warning can be sent while there are any"`
 	Plain    bool               `json:"plain,omitempty" doc:"for desks: a station is below format 16. Until then a warning has no recording, no village can be taken out, and only a desk that may change a warning can call again"`
+	Recorded map[string]string  `json:"recorded,omitempty" doc:"for admins: when each warning that has a recording was sent, and what it says, by the id that POST /v1/erasures takes"`
 }
 
 // WarningView is a warning as one person sees it.
@@ -25,7 +26,7 @@ type WarningView struct {
 	IssuedAt    time.Time           `json:"issued_at"`
 	ChangedAt   time.Time           `json:"changed_at" doc:"when it was last updated, or ended"`
 	Provisional bool                `json:"provisional,omitempty" doc:"this version is not on the record yet"`
-	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks: the villages of their area"`
+	Tally       *WarningTally       `json:"tally,omitempty" doc:"for desks and auditors: the villages of their area"`
 	MayChange   bool                `json:"may_change,omitempty" doc:"it is open, and all its villages are in this desk's area"`
 	Mine        *WarningDuty        `json:"mine,omitempty" doc:"for somebody who is called by name"`
 	Conflict    *WarningConflict    `json:"conflict,omitempty" doc:"for desks, until the words change"`
@@ -87,6 +88,7 @@ type WarningRoll struct {
 	Warning WarningView   `json:"warning"`
 	Rows    []WarningRow  `json:"rows" doc:"those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed"`
 	Total   *WarningTotal `json:"total,omitempty" doc:"absent: no village has given numbers"`
+	Changes []alerts.Text `json:"changes,omitempty" doc:"who sent, changed and ended it and when, the oldest first"`
 }
 
 // WarningTotal adds up the villages that have given numbers.
@@ -160,7 +162,7 @@ type WarningPerson struct {
 	Role   alerts.Role `json:"role" doc:"village_cadre or grid_leader; of a township, township_centre or dispatcher"`
 	Answer string      `json:"answer,omitempty" enum:"got_it,away"`
 	Tries  int         `json:"tries,omitempty" doc:"by the warning's strongest way, since his latest answer, or since the desk had everybody called again"`
-	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting,texted" doc:"how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call"`
+	Last   string      `json:"last,omitempty" enum:"begun,sent,no_answer,busy,no_key,wrong_number,failed,put_off,no_way,resting,texted,heard" doc:"how the latest try went. heard: the recording played to its end, and he pressed nothing. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call"`
 	LastAt time.Time   `json:"last_at,omitzero"`
 }
 
@@ -171,7 +173,7 @@ type WarningDraft struct {
 	Terms    alerts.WarningTerms `json:"terms" doc:"a change keeps whether it is a drill, and issued if that is absent; its villages are added to those that are warned, unless remove names them. While the list says plain, issued is dropped, and a hazard that is listed after other goes out as other, with its name before the advice"`
 	Remove   []string            `json:"remove,omitempty" doc:"of a change: villages to take out. They are told so, and what still holds"`
 	First    []string            `json:"first,omitempty" doc:"villages that are called and texted before the others"`
-	Voice    alerts.Hash         `json:"voice,omitzero" doc:"the recording of these words. Absent in a change: the warning keeps its own, unless the words are new"`
+	Voice    alerts.Hash         `json:"voice,omitzero" doc:"the recording of these words: a WAV of at most 30 seconds, sent to POST /v1/media at this station. One that is not here, or was made for other words, is left out: see voice in the answer. Absent in a change: the warning keeps its own, unless the words are new"`
 	AskAgain bool                `json:"ask_again,omitempty" doc:"of a change: every village answers anew. Another hazard, a higher level and a new order to move always ask that"`
 }
 
@@ -183,27 +185,21 @@ type WarningStep struct {
 
 // WarningForecast says what a draft would do.
 type WarningForecast struct {
-	Like      []WarningLike    `json:"like,omitempty" doc:"of a new warning: open ones that it may double. A drill is never like a real one"`
-	Villages  int              `json:"villages" doc:"that would be asked to answer"`
-	People    int              `json:"people" doc:"who would be called by name"`
-	Way       string           `json:"way" enum:"page,sms,call" doc:"the strongest way: page is page and push, sms adds a text, call adds both"`
-	AsksAgain bool             `json:"asks_again,omitempty" doc:"of a change: every village answers anew"`
-	Lines     int              `json:"lines" doc:"SIP lines that work now"`
-	Modems    int              `json:"modems" doc:"stations that would text, or call by a modem"`
-	Seconds   int              `json:"seconds" doc:"until everybody within the budget has had a first text or call"`
-	Called    int              `json:"called_seconds,omitempty" doc:"until the last village's first call has ended, or the text that it gets in place of one"`
-	Words     int              `json:"words_seconds,omitempty" doc:"until the last village that can get the words by text or recording has them, if the first person picks up"`
-	WithVoice int              `json:"voice_seconds,omitempty" doc:"words_seconds with a recording of 20 seconds; only where one would halve that time, or reach more villages"`
-	Wordless  []WarningVillage `json:"wordless,omitempty" doc:"villages with somebody to call that neither a text nor a recording will reach: they have only landlines, or lie beyond an allowance"`
-	Nobody    []WarningVillage `json:"nobody,omitempty" doc:"villages with nobody to call"`
-	Unreached []WarningMiss    `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
-	Lacks     *alerts.Text     `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`
-}
-
-// WarningLike is an open warning that shares villages with a draft, and has the same hazard or also an order to move.
-type WarningLike struct {
-	ID       string   `json:"id"`
-	Villages []string `json:"villages" doc:"all of its villages in the desk's area"`
+	Like      map[string][]string `json:"like,omitempty" doc:"of a new warning, by id: the open ones that share a village with it and have its hazard, or also an order to move. A drill is never like a real one. Each has all its villages in the desk's area"`
+	Villages  int                 `json:"villages" doc:"that would be asked to answer"`
+	People    int                 `json:"people" doc:"who would be called by name"`
+	Way       string              `json:"way" enum:"page,sms,call" doc:"the strongest way: page is page and push, sms adds a text, call adds both"`
+	AsksAgain bool                `json:"asks_again,omitempty" doc:"of a change: every village answers anew"`
+	Lines     int                 `json:"lines" doc:"SIP lines that work now"`
+	Modems    int                 `json:"modems" doc:"stations that would text, or call by a modem"`
+	Seconds   int                 `json:"seconds" doc:"until everybody within the budget has had a first text or call"`
+	Called    int                 `json:"called_seconds,omitempty" doc:"until the last village's first call has ended, or the text that it gets in place of one"`
+	Words     int                 `json:"words_seconds,omitempty" doc:"until the last village that can get the words by text or recording has them, if the first person picks up"`
+	WithVoice int                 `json:"voice_seconds,omitempty" doc:"words_seconds with a recording of 20 seconds; only where one would halve that time, or reach more villages"`
+	Wordless  []WarningVillage    `json:"wordless,omitempty" doc:"villages with somebody to call that neither a text nor a recording will reach: they have only landlines, or lie beyond an allowance"`
+	Nobody    []WarningVillage    `json:"nobody,omitempty" doc:"villages with nobody to call"`
+	Unreached []WarningMiss       `json:"unreached,omitempty" doc:"people whom the strongest way will not reach"`
+	Lacks     *alerts.Text        `json:"lacks,omitempty" doc:"why the lines cannot call for this warning, and what to do"`
 }
 
 // WarningMiss is somebody whom a warning's strongest way does not reach.

@@ -33,10 +33,7 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	}
 	next.WarningSet = set
 	f := r.forecastOf(&next)
-	f.AsksAgain = asksAgain
-	if old == nil {
-		f.Like = r.like(who, set.Terms)
-	}
+	f.AsksAgain, f.Like = asksAgain, r.like(who, set)
 	if set.Voice.Seconds == 0 && !r.plain() {
 		set.Voice.Seconds = usualVoice
 		if with := r.forecastOf(&next); 2*with.Words < f.Words || len(with.Wordless) < len(f.Wordless) {
