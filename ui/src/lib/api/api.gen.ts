@@ -8797,6 +8797,10 @@ export interface WarningForecast {
    * of a change: every village answers anew
    */
   asks_again?: boolean;
+  /**
+   * until the last village's first call has ended, or the text that it gets in place of one
+   */
+  called_seconds?: number;
   lacks?: Text;
   /**
    * of a new warning, by id: the open ones that share a village with it and have its hazard, or also an order to move. A drill is never like a real one. Each has all its villages in the desk's area
@@ -8833,9 +8837,21 @@ export interface WarningForecast {
    */
   villages: number;
   /**
+   * words_seconds with a recording of 20 seconds; only where one would halve that time, or reach more villages
+   */
+  voice_seconds?: number;
+  /**
    * the strongest way: page is page and push, sms adds a text, call adds both
    */
   way: 'page' | 'sms' | 'call';
+  /**
+   * villages with somebody to call that neither a text nor a recording will reach: they have only landlines, or lie beyond an allowance
+   */
+  wordless?: WarningVillage[];
+  /**
+   * until the last village that can get the words by text or recording has them, if the first person picks up
+   */
+  words_seconds?: number;
 }
 export interface WarningVillage {
   id: string;
