@@ -8761,7 +8761,7 @@ export interface WarningDuty {
 export interface WarningPerson {
   answer?: 'got_it' | 'away';
   /**
-   * how the latest try went. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
+   * how the latest try went. heard: the recording played to its end, and he pressed nothing. no_key: picked up, pressed nothing. put_off: for an alarm. no_way: no station could make it. texted: he has had a text, and no call
    */
   last?:
     | 'begun'
@@ -8774,7 +8774,8 @@ export interface WarningPerson {
     | 'put_off'
     | 'no_way'
     | 'resting'
-    | 'texted';
+    | 'texted'
+    | 'heard';
   last_at?: string;
   name: string;
   phone?: string;
@@ -8792,6 +8793,10 @@ export interface WarningForecast {
    * of a change: every village answers anew
    */
   asks_again?: boolean;
+  /**
+   * until the last village's first call has ended, or the text that it gets in place of one
+   */
+  called_seconds?: number;
   lacks?: Text;
   /**
    * of a new warning, by id: the open ones that share a village with it and have its hazard, or also an order to move. A drill is never like a real one. Each has all its villages in the desk's area
@@ -8828,9 +8833,21 @@ export interface WarningForecast {
    */
   villages: number;
   /**
+   * words_seconds with a recording of 20 seconds; only where one would halve that time, or reach more villages
+   */
+  voice_seconds?: number;
+  /**
    * the strongest way: page is page and push, sms adds a text, call adds both
    */
   way: 'page' | 'sms' | 'call';
+  /**
+   * villages with somebody to call that neither a text nor a recording will reach: they have only landlines, or lie beyond an allowance
+   */
+  wordless?: WarningVillage[];
+  /**
+   * until the last village that can get the words by text or recording has them, if the first person picks up
+   */
+  words_seconds?: number;
 }
 export interface WarningVillage {
   id: string;
@@ -8866,7 +8883,7 @@ export interface WarningList {
     [k: string]: string;
   };
   /**
-   * open ones first: real before drill, then those to move, then by level. A desk gets all that are kept and touch its area; others get those for their villages, until an hour after the end
+   * open ones first: real before drill, then those to move, then by level. A desk or auditor gets all that are kept and touch its area; others get those for their villages, until an hour after the end
    */
   warnings: WarningView[];
 }
@@ -8969,6 +8986,10 @@ export interface WarningReplyStep {
   step: 'read' | 'raise';
 }
 export interface WarningRoll {
+  /**
+   * who sent, changed and ended it and when, the oldest first
+   */
+  changes?: Text[];
   /**
    * those with unread replies first; then silent, nobody, calling, answered; within a state by township, never by speed
    */
