@@ -122,7 +122,7 @@ func (f *forecast) tryPeople() api.WarningForecast {
 		for _, p := range slices.DeleteFunc(f.owed(e), func(p *person) bool { return seen[p.id] }) {
 			seen[p.id] = true
 			first, words := f.try(k, e, []*person{p})
-			f.Seconds, byText = max(f.Seconds, seconds(first.to)), max(byText, seconds(words))
+			f.Seconds, byText = max(f.Seconds, seconds(max(first.from, first.to-first.from))), max(byText, seconds(words))
 			if first.whyNot != "" {
 				f.Unreached = append(f.Unreached, api.WarningMiss{Name: p.name, Village: e.Name, Why: first.whyNot})
 			}
