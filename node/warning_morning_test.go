@@ -91,10 +91,10 @@ func TestTheFileOfAWarningHasEveryRoundAndWhoMadeIt(t *testing.T) {
 		m.hasLine(file["第2轮"], "合计", "已叫应 1 个")
 		last := file["叫应情况"]
 		m.hasLine(last, "乡镇|村|叫应情况|应答人|应答方式|应答时间|派人上门|应转移|已转移|要帮忙|报数时间|备注")
-		m.hasLine(last, "张永村|已叫应|李静|人工记的", "|80|70|2|", "移出预警")
+		m.hasLine(last, "张永村|已叫应|李静|人工记的", "|80|70|2|", "撤下")
 		m.hasLine(last, "南曹家务村|已叫应", "还没收到具体内容")
 		m.hasLine(last, "合计", "其中 1 个")
-		for _, step := range []string{"李静：转发洪水", "李静：有效到", "李静：移出 1 个村：张永村", "周强：改为洪水红色预警“=改到中学”", "周强：解除"} {
+		for _, step := range []string{"李静：转发洪水", "李静：有效到", "李静：撤下 1 个村：张永村", "周强：改为洪水红色预警“=改到中学”", "周强：解除"} {
 			m.hasLine(last, step)
 		}
 
@@ -156,7 +156,7 @@ func TestAnAuditorReadsTheRollsOfHisAreaAndChangesNothing(t *testing.T) {
 		if list := warningAs[api.WarningList](m, 200, post, limited, "", nil).Warnings; len(list) != 1 || list[0].Tally == nil {
 			t.Errorf("he is shown %+v", list)
 		}
-		m.hasLine(m.rollFile(limited, id)["叫应情况"], "南曹家务村", "移出预警")
+		m.hasLine(m.rollFile(limited, id)["叫应情况"], "南曹家务村", "撤下")
 
 		warningAs[any](m, 200, post, desk, id+"/steps", api.WarningStep{Version: 2, Step: "end"})
 		time.Sleep(2 * time.Hour)

@@ -70,7 +70,7 @@ func formOf(name string, b *book, villages map[string]api.WarningRow, open bool)
 	}) {
 		row, remark := villages[id], ""
 		if out := b.left[id]; out != nil {
-			remark = clock(out.At) + "移出预警。"
+			remark = clock(out.At) + "撤下。"
 		}
 		if row.State == calling && (!open || remark != "") {
 			row.State = calledToEnd

@@ -53,7 +53,7 @@ func (r *Room) changes(who alerts.Subject, one roll) (out []alerts.Text) {
 		note(!t.Move && old.Terms.Move, "不再要求转移", "withdrew the order to move")
 		note(t.Until != old.Terms.Until, "有效到 %s", "valid until %s", minute(time.Unix(t.Until, 0)))
 		note(k > 0 && added != nil, "加了 %d 个村：%s", "added villages (%d): %s", len(added), alerts.SomeStations(added))
-		note(gone != nil, "移出 %d 个村：%s", "took villages out (%d): %s", len(gone), alerts.SomeStations(gone))
+		note(gone != nil, "撤下 %d 个村：%s", "took villages out (%d): %s", len(gone), alerts.SomeStations(gone))
 		note(set.Voice != old.Voice && set.Voice.Seconds > 0, "录音 %d 秒", "recorded %d s of voice", set.Voice.Seconds)
 		note(k > 0 && set.Asked != old.Asked, "要各村重新答复", "asked every village again")
 		note(set.Ended, "解除", "ended it")
