@@ -232,7 +232,7 @@ type WarningTry struct {
 	Number  int      `cbor:"3,keyasint" json:"number"`
 	Result  string   `cbor:"4,keyasint,omitempty" json:"result,omitempty"`  // empty: it has begun. again, renumbered: none up to Number counts
 	Answers int      `cbor:"5,keyasint,omitempty" json:"answers,omitempty"` // how often the person had answered when it began
-	Version uint64   `cbor:"6,keyasint,omitempty" json:"version,omitempty"` // of an end: the version that took his villages out, if one did
+	Version uint64   `cbor:"6,keyasint,omitempty" json:"version,omitempty"` // that took his villages out, or whose words it carries since one was put back
 }
 
 // Kind names the body's kind.

@@ -77,6 +77,8 @@ inSmallCounty((seats) => {
     await recorder(desk).getByText(/^预警有更新/).waitFor();
     await recorder(desk).getByText('原来的录音不再用').waitFor();
     await button(recorder(desk), '说一段话').click();
+    await button(recorder(desk), /^说完了/).waitFor();
+    assert.ok(await button(desk, '发出更新').isDisabled(), 'a slip does not send the order without what she is saying');
     await button(recorder(desk), /^说完了 2 秒/).click();
     await recorder(desk).getByText('录音已上传').waitFor();
     assert.equal(await recorder(desk).getByText(/收到请按1/).count(), 0);

@@ -105,7 +105,7 @@ inSmallCounty((seats) => {
     await desk.keyboard.press('Escape');
 
     // A township's desk is told who can update the county's warning.
-    await admin.post(`/v1/people/${(await county.as('disp-li')).id}`, { grants: [{ role: 'dispatcher', area: 'hancun-town' }] });
+    await admin.post(`/v1/people/${(await county.as('disp-li')).id}`, { grants: [{ role: 'dispatcher', area: '韩村镇' }] });
     await desk.reload();
     await onDuty(desk);
     await fillIn(desk, '辛屯', '到村委会');

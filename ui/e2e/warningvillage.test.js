@@ -89,5 +89,15 @@ inSmallCounty((seats) => {
     await shown.click();
     await kiosk.getByRole('article').filter({ hasText: '解除' }).getByText(/仍然有效/).waitFor();
     await shot(kiosk, 'kiosk-all');
+
+    // An alarm that nobody dismisses does not hide the order.
+    await button(kiosk, /返回/).click();
+    await shown.waitFor();
+    await (await county.as('disp-li')).post('/v1/alerts', { category: 'fire', place: { lon: 116.4956, lat: 39.3204 } });
+    await assertFrame(kiosk, 'kiosk', [button(kiosk, '知道了'), shown]);
+    await shot(kiosk, 'kiosk-alarm');
+    await button(kiosk, '知道了').click();
+    await desk.post(`/v1/warnings/${order.id}/steps`, { version: 2, step: 'end' });
+    await button(kiosk, /^山洪.色预警已解除 \+1/).waitFor(); // nor does a drill hide its end
   });
 });

@@ -81,15 +81,16 @@ func (n *Notifier) callerAt(from string) caller {
 	return s
 }
 
-// meantBy returns the one warning that a text can answer, for each who has the number: the one that it names, else the latest that
-// waits for his answer. There is none if he has not had its present words: the text is about others.
+// meantBy returns the one warning that a text can answer, for each who has the number: the one that it names, else the gravest that
+// waits for his answer, else the latest. There is none if he has not had its present words: the text is about others.
 func (s caller) meantBy(text string) []warning.Question {
 	if len(s.asked) == 0 {
 		return nil
 	}
 	takes := func(q warning.Question) bool { return q.Open && !q.Heard.IsZero() && q.Fit(text) >= 0 }
 	meant := slices.MinFunc(s.asked, func(a, b warning.Question) int {
-		return cmp.Or(b.Fit(text)-a.Fit(text), trueFirst(takes(a), takes(b)), trueFirst(a.Awaited, b.Awaited), b.Heard.Compare(a.Heard))
+		return cmp.Or(b.Fit(text)-a.Fit(text), trueFirst(takes(a), takes(b)), trueFirst(a.Awaited, b.Awaited),
+			warning.GraverFirst(a.Terms, b.Terms), b.Heard.Compare(a.Heard))
 	})
 	if !takes(meant) {
 		return nil

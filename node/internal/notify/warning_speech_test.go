@@ -70,17 +70,17 @@ func TestALineWithoutPhrasesCallsOnceItHasTheRecording(t *testing.T) {
 		back := g.cfg.OnCall(p.t.Context(), "13700000001")
 		back.OnKey(true)
 		p.wait(2 * time.Second)
-		if a := n.is("answered").Answer; a.Way != warning.ByVoice || back.Whole == 0 {
-			p.t.Errorf("the answer is %+v, after %d samples that no key stops", a, back.Whole)
+		if n.shows("green"); back.Whole == 0 {
+			p.t.Error("a key stops the order")
 		}
 	})
 }
 
-func TestAKeyIsByVoiceOnlyWhereTheRecordingIs(t *testing.T) {
+func TestAKeyIsGreenOnlyWhereTheRecordingIs(t *testing.T) {
 	for order, want := range map[string]struct {
-		way    string
+		colour string
 		result warning.Result
-	}{"to the school": {warning.ByVoice, warning.Heard}, "": {api.ByCall, warning.Sent}} {
+	}{"to the school": {"green", warning.Heard}, "": {"amber", warning.Sent}} {
 		withALine(t, 30, "", func(p *post, g *gateway) {
 			g.locked(func() { g.order = order })
 			n := p.beforeWarning("red").sendSpoken()
@@ -88,11 +88,30 @@ func TestAKeyIsByVoiceOnlyWhereTheRecordingIs(t *testing.T) {
 			p.acts(cadre, '1')
 			p.wait(3 * time.Second)
 			n.results(want.result)
-			if a := n.is("answered").Answer; a.Way != want.way {
-				p.t.Errorf("with the recording %q the answer came by %s", order, a.Way)
+			n.shows(want.colour)
+			g.locked(func() { g.order = "to the school" })
+			if want.colour == "amber" { // he is called again once the recording is here
+				n.called(70*time.Second, "121")
+				p.acts(cadre, 'p')
+				p.wait(40 * time.Second)
+				n.shows("green")
 			}
 		})
 	}
+}
+
+func TestATextDoesNotCutOffTheCallThatBringsTheSameWords(t *testing.T) {
+	withALine(t, 30, "modem", func(p *post, g *gateway) {
+		g.locked(func() { g.order = "to the school" })
+		n := p.alone("red").send()
+		n.answers(p.bell.Listener(cadre).Subject, 1, "got_it")
+		n.draft.Terms.Advice = "改去体育馆"
+		p.Record(roomtest.Post, "disp-li", alerts.DirectoryID, &alerts.WarningSet{
+			Warning: n.id, Version: 2, Asked: 1, Round: 2, Terms: n.draft.Terms, Voice: alerts.WarningVoice{SHA256: sha256.Sum256(nil), Seconds: 20},
+		})
+		p.gets(cadre, 20*time.Second, "洪水红色预警有更新")
+		p.lineCalls(0, 1, 1)
+	})
 }
 
 func TestTheLineTellsOfTheEndUntilItIsHeardOut(t *testing.T) {
@@ -133,6 +152,7 @@ func TestNobodyIsAskedWhoOwesNoAnswer(t *testing.T) {
 func TestAnAlarmAndNewWordsInterruptAWarningOnTheLoudspeaker(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newPost(t, roomtest.Box)
+		p.gateway = &gateway{}
 		p.restart()
 		var played []string
 		p.notifier.addWay(&way{name: byLoudspeaker, send: func(ctx context.Context, s *sending) (sipline.State, error) {

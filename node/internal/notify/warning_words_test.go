@@ -123,15 +123,16 @@ func TestAReplyAnswersOnlyTheWordsThatItsWriterHasHad(t *testing.T) {
 
 		drill, gale := n.another("gale", "red"), n.another("snow", "orange")
 		drill.draft.Terms.Drill, drill.draft.Terms.Move, gale.draft.Terms.Move = true, false, false
-		drill.send().gets(cadre, 10*time.Second, "洪水红色预警仍然有效，要转移。另有【演练】大风红色预警。")
-		gale.send().gets(cadre, 10*time.Second, "洪水红色预警仍然有效，要转移。另有暴雪橙色预警。")
+		drill.send().gets(cadre, 10*time.Second, "洪水红色预警仍然有效，要转移：看好河堤。另有【演练】大风红色预警。")
+		gale.send().gets(cadre, 10*time.Second, "洪水红色预警仍然有效，要转移：看好河堤。另有暴雪橙色预警。")
 		writes("收到大风演练通知")
 		drill.shows("green")
-		writes("收到") // for the latest
-		gale.shows("green")
 		n.shows("calling")
-		writes("收到")
+		writes("收到") // for the gravest
 		n.shows("green")
+		gale.shows("calling")
+		writes("收到")
+		gale.shows("green")
 	})
 }
 
@@ -194,12 +195,33 @@ func TestAVillageThatIsTakenOutIsToldAndAskedAnewWhenItIsBack(t *testing.T) {
 				t.Errorf("his page shows %+v, and he is pushed %+v", page, push)
 			}
 			n.draft.Remove = nil
+			if f, _ := p.warnings.Forecast(n.desk, n.id, n.draft); f.People != 1 {
+				t.Errorf("the forecast is %+v", f)
+			}
 			n.update()
 			n.shows("calling")
 			p.gets(cadre, 20*time.Second, "洪水橙色预警。")
 		}
+		p.phone(cadre).Send(ownNumber, "收到")
+		p.wait(5 * time.Second)
+		n.shows("green")
+		if texts := p.phone(township).Inbox(); len(texts) > 3 {
+			t.Errorf("the other village has begun anew too: %v", texts)
+		}
 		n.step("end")
 		p.gets(cadre, 10*time.Minute, "洪水橙色预警已解除。")
+	})
+}
+
+func TestADrillWaitsForTheEndOfARealWarning(t *testing.T) {
+	atThePost(t, func(p *post) {
+		n := p.warnAll("orange", 1).send()
+		p.wait(time.Minute)
+		p.module.SetDelay(5 * time.Second)
+		drill := n.another("gale", "orange")
+		drill.draft.Terms.Drill = true
+		n.step("end")
+		drill.send().gets("c08", 4*time.Minute, "洪水橙色预警。", "洪水橙色预警已解除", "【演练】")
 	})
 }
 

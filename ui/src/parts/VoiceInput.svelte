@@ -7,8 +7,9 @@
 
   // Records one voice message: hold the button while speaking, or press it to start and again to stop. Without a microphone of its
   // own, as on plain HTTP, the page lets the phone's recorder make a file.
-  let { voice = $bindable(), small = false, hold = false, files = false, longest = maxVoice }: {
+  let { voice = $bindable(), doing = $bindable('idle'), small = false, hold = false, files = false, longest = maxVoice }: {
     voice: Blob | undefined;
+    doing?: 'idle' | 'asking' | 'recording' | 'reading' | undefined;
     /** A button without words while nothing is recorded, for a line of them. */
     small?: boolean;
     /** The button says to hold it, for people who have never recorded anything. */
@@ -23,7 +24,6 @@
   const holds = 500;
 
   let input: HTMLInputElement;
-  let doing = $state<'idle' | 'asking' | 'recording' | 'reading'>('idle');
   let seconds = $state(0);
   let trouble = $state<Key>();
   let url = $state('');

@@ -61,7 +61,7 @@ func (p *post) startPusher() *Pusher {
 	})
 	pusher := New(Config{
 		Secret: tokens.Secret(p.Identity, "buttons"), Peer: p, Monitor: metrics, Presence: tracker, Bell: b,
-		Warnings: warning.New(warning.Config{Peer: p, Bell: b, Presence: tracker}),
+		Warnings: warning.New(warning.Config{Peer: p, Bell: b, Presence: tracker, Texts: p.Rooms.Attachments}),
 	})
 	pusher.Start()
 	p.t.Cleanup(func() { pusher.Close() })

@@ -8,8 +8,8 @@ import (
 	"hivemesh/node/api"
 )
 
-// A person's tries begin anew when a desk calls his village again, or when his number is corrected. Either is a fact about him
-// that names his last try, so it needs no clock and no new version, and two desks across a cut cannot get in each other's way.
+// A person's tries begin anew when a desk calls his village again or puts it back, or when his number is corrected. Each is a fact
+// about him that names his last try, so it needs no clock and no new version, and two desks across a cut cannot get in each other's way.
 
 // setAside returns the notes that begin the tries of some people anew.
 func (b *book) setAside(people map[alerts.PersonID]bool, why Result) (notes []alerts.WarningTry) {
@@ -26,20 +26,29 @@ func (b *book) setAside(people map[alerts.PersonID]bool, why Result) (notes []al
 
 // callAgain begins the tries anew for the villages of a desk that have not answered, or lack the words.
 func (r *Room) callAgain(who alerts.Subject, b *book) error {
-	one, people := r.rollOf(b), map[alerts.PersonID]bool{}
+	one := r.rollOf(b)
 	own := inAreaOf(who, one.entries)
 	if len(own) == 0 {
 		return notYours("这条预警没有发给您辖区的村")
 	}
-	for _, e := range slices.DeleteFunc(own, entry.settled) {
-		for _, p := range slices.Concat(e.people, one.plan.townships[e.Township]) {
+	return r.tryAnew(one, slices.DeleteFunc(own, entry.settled))
+}
+
+func (r *Room) tryAnew(one roll, villages []entry) error {
+	people := map[alerts.PersonID]bool{}
+	for _, e := range villages {
+		called := e.people
+		if e.needsTownship() {
+			called = slices.Concat(called, one.plan.townships[e.Township])
+		}
+		for _, p := range called {
 			people[p.id] = true
 		}
 		for _, s := range e.stations {
 			people[api.KioskPerson(s)] = true
 		}
 	}
-	return r.noteTries(b, b.Round, b.setAside(people, again))
+	return r.noteTries(one.book, one.Round, one.setAside(people, again))
 }
 
 // renumbered returns a post's notes on the people whose number has changed since an earlier plan, which may be nil.

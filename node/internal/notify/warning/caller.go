@@ -50,6 +50,7 @@ type Try struct {
 	round   uint64
 	way     string // as recorded
 	answers int    // that the person had given
+	version uint64 // as recorded
 	end     uint64 // the version that took his villages out, or theEnd
 }
 
@@ -67,11 +68,7 @@ func (t Try) id() tryID { return tryID{t.Warning, t.round, keyOf(t.Person, t.way
 func (t Try) Name() string { return fmt.Sprint(t.id()) }
 
 func (t Try) note(result Result) alerts.WarningTry {
-	note := alerts.WarningTry{Person: t.Person, Way: t.way, Number: t.Number, Result: string(result), Answers: t.answers}
-	if t.end != theEnd {
-		note.Version = t.end
-	}
-	return note
+	return alerts.WarningTry{Person: t.Person, Way: t.way, Number: t.Number, Result: string(result), Answers: t.answers, Version: t.version}
 }
 
 // caller has this station's timers. Only results is used outside the tick.
@@ -129,7 +126,7 @@ func (r *Room) Wanted(t Try, started bool) bool {
 	}
 	d, called := r.rollOf(b).dutyOf(t.Person)
 	bringsWords := t.Way == api.BySMS || t.Answered
-	return called && (d.answer == "" || bringsWords && (d.lacksWords || t.ForTownship))
+	return called && (d.answer == "" || bringsWords && (d.lacksWords || t.ForTownship) || t.Answered && started) // his text does not cut the order off
 }
 
 // Done takes the result of a try.

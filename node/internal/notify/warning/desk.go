@@ -116,7 +116,12 @@ func (r *Room) Change(ctx context.Context, who alerts.Subject, id string, d api.
 	if err != nil {
 		return api.WarningView{}, err
 	}
-	return r.decide(ctx, who, set, b)
+	v, err := r.decide(ctx, who, set, b)
+	if err == nil && set.Round == b.Round {
+		one := r.rollOf(b)
+		err = r.tryAnew(one, slices.DeleteFunc(slices.Clone(one.out), func(e entry) bool { return !slices.Contains(set.Terms.Villages, e.id) }))
+	}
+	return v, err
 }
 
 // Step ends a warning, or starts its tries anew.
@@ -172,9 +177,6 @@ func (r *Room) decide(ctx context.Context, who alerts.Subject, set *alerts.Warni
 	if old != nil {
 		after = old.pending[old.Version]
 		set.Removed = slices.DeleteFunc(slices.Clone(old.Terms.Villages), func(id string) bool { return slices.Contains(set.Terms.Villages, id) })
-		if slices.ContainsFunc(set.Terms.Villages, func(id string) bool { return old.left[id] != nil }) {
-			set.Round = set.Version // what was sent before its end will not do
-		}
 	}
 	return r.submit(ctx, who, set, after...)
 }

@@ -62,7 +62,7 @@ type holding struct {
 // villages, else what goes before it. who may be the kiosk of a loudspeaker.
 func holds(open []roll, of *book, who alerts.PersonID, ended bool) (out []holding) {
 	for _, r := range open {
-		if r.Terms.Drill && !of.Terms.Drill || !ended && graverFirst(r.Terms, of.Terms) >= 0 {
+		if r.Terms.Drill && !of.Terms.Drill || !ended && GraverFirst(r.Terms, of.Terms) >= 0 {
 			continue
 		}
 		his := slices.DeleteFunc(slices.Clone(r.entries), func(e entry) bool {

@@ -24,19 +24,16 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 	if err != nil {
 		return api.WarningForecast{}, err
 	}
-	next, asksAgain := book{}, old != nil && set.Asked > old.Asked
-	if old != nil && !asksAgain {
-		next = *old
+	ev := events{pending: []*alerts.Event{{At: r.bell.Now(), Body: set}}}
+	if old != nil {
+		ev = events{old.events.recorded, slices.Concat(old.events.pending, ev.pending)}
 	}
-	if old == nil || set.Round != old.Round { // nobody has these words
-		next.tries, next.spent, next.worded = nil, nil, set.Version
-	}
-	next.WarningSet = set
-	f := r.forecastOf(&next)
-	f.AsksAgain, f.Like = asksAgain, r.like(who, set)
+	next := fold(&ev, r.mayTry)
+	f := r.forecastOf(next)
+	f.AsksAgain, f.Like = old != nil && set.Asked > old.Asked, r.like(who, set)
 	if set.Voice.Seconds == 0 && !r.plain() {
-		set.Voice.Seconds = usualVoice
-		if with := r.forecastOf(&next); 2*with.Words < f.Words || len(with.Wordless) < len(f.Wordless) {
+		next.Voice.Seconds = usualVoice
+		if with := r.forecastOf(next); 2*with.Words < f.Words || len(with.Wordless) < len(f.Wordless) {
 			f.WithVoice = with.Words
 		}
 	}
@@ -47,7 +44,7 @@ func (r *Room) Forecast(who alerts.Subject, id string, d api.WarningDraft) (api.
 func (r *Room) forecastOf(b *book) api.WarningForecast {
 	queues := map[sender][]span{}
 	for _, other := range r.openRolls() {
-		if other.Warning != b.Warning && graverFirst(other.Terms, b.Terms) < 0 {
+		if other.Warning != b.Warning && GraverFirst(other.Terms, b.Terms) < 0 {
 			r.tryVillages(other, queues)
 		}
 	}
@@ -148,7 +145,7 @@ func (f *forecast) try(k int, e entry, people []*person) (first span, words time
 	return first, words
 }
 
-// give makes the first try of the first person whom a way reaches, unless he has had it.
+// give makes the first try of the first person whom a way reaches, unless he has had it and what it carries.
 func (f *forecast) give(k int, people []*person, way string) span {
 	rests := func(p *person) bool { return f.Way != api.ByCall && f.resting(p.id) != "" }
 	at := slices.IndexFunc(people, func(p *person) bool { return p.reachable(way) && !rests(p) })
@@ -164,8 +161,12 @@ func (f *forecast) give(k int, people []*person, way string) span {
 	if way == api.ByCall && f.Way != way {
 		order = f.senders.shared(k, ByLine)
 	}
-	if _, known := f.given[key]; !known && f.of.history(key.person, way).made == 0 {
+	switch h := f.of.history(key.person, way); {
+	case f.given[key] != span{}:
+	case h.made == 0, way == api.ByCall && f.of.Voice.Seconds > 0: // his next call plays the recording
 		f.given[key] = f.add(order)
+	default:
+		f.given[key] = span{by: h.last.by}
 	}
 	if by := f.given[key].by; by.way == way && f.given[key].whyNot == "" { // not a line
 		f.modems[by.station] = true

@@ -61,8 +61,6 @@ type due struct {
 	noWayHere   bool          // nor did that of the village's first person
 }
 
-func (d due) first() bool { return d.urgency <= firstOfVillage }
-
 // ladder finds the tries that are due.
 type ladder struct {
 	roll

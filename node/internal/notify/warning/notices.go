@@ -72,7 +72,7 @@ func (r roll) notice(who alerts.PersonID, open []roll, now time.Time) (n Notice,
 			n.Text = "已记下您的答复。" + n.Text
 		}
 	}
-	if first := r.stillHolds(who, holds(open, r.book, who, end > 0), end > 0); first != "" {
+	if first := r.stillHolds(who, holds(open, r.book, who, end > 0)); first != "" {
 		if n.Text = first + n.Text; end > 0 { // a locked phone may show only the title
 			n.Title, n.Text = "还有预警仍然有效", first+n.Title+"。"
 		}

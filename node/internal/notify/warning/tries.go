@@ -72,7 +72,8 @@ type try struct {
 	result  Result
 	by      sender
 	at      time.Time
-	answers int // that the person had given when it began
+	answers int    // that the person had given when it began
+	version uint64 // whose words it carries. New words always begin a round, so that is its round unless it says more
 }
 
 // sender is one way of one station.
@@ -96,7 +97,7 @@ type contact struct {
 }
 
 func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
-	key, now := keyOf(t.Person, t.Way), try{t.Number, Result(t.Result), sender{e.Station, t.Way}, e.At, t.Answers}
+	key, now := keyOf(t.Person, t.Way), try{t.Number, Result(t.Result), sender{e.Station, t.Way}, e.At, t.Answers, max(round, t.Version)}
 	c := b.contacts[t.Person]
 	c.texted, c.woken = c.texted || t.Way == api.BySMS && now.result == Sent, c.woken || now.result == Heard
 	if tellsEnd(t.Way) && now.result == Sent && !b.isVoid(e) {
@@ -110,7 +111,7 @@ func (b *book) takeTry(e *alerts.Event, round uint64, t alerts.WarningTry) {
 	case b.isVoid(e) || round > b.Round:
 		return
 	case round < b.Round:
-		b.noteContact(key, round, now)
+		b.noteContact(key, now)
 		return
 	case now.result == again, now.result == renumbered:
 		b.upTo[markKey{key, now.result}] = max(b.upTo[markKey{key, now.result}], t.Number)
@@ -141,7 +142,7 @@ func (b *book) settleTries() {
 		wrong := b.upTo[markKey{key, renumbered}]
 		for k, t := range list {
 			if t.number > wrong {
-				b.noteContact(key, b.Round, t)
+				b.noteContact(key, t)
 			}
 			if t.number > max(wrong, b.upTo[markKey{key, again}]) || t.result == begun {
 				continue
@@ -153,15 +154,14 @@ func (b *book) settleTries() {
 	}
 }
 
-// noteContact takes a try of a round. New words always begin one, so it has carried the words of that version.
-func (b *book) noteContact(key tryKey, round uint64, t try) {
-	if round < b.worded || !t.result.wentOut() || tellsEnd(key.way) {
+func (b *book) noteContact(key tryKey, t try) {
+	if t.version < b.worded || !t.result.wentOut() || tellsEnd(key.way) {
 		return
 	}
 	b.tried[key] = true
 	c := b.contacts[key.person]
 	if t.result == Heard || t.result == Sent && key.way == api.BySMS {
-		c.words = max(c.words, round)
+		c.words = max(c.words, t.version)
 	}
 	if key.way != byPage && t.result.reached() && t.at.After(c.at) {
 		c.at = t.at

@@ -40,9 +40,12 @@ type slot struct {
 	first, ended, answered bool
 }
 
+// goesFirst reports whether a try passes those that wait. A drill passes nothing.
+func (t *turn) goesFirst(d due) bool { return d.urgency <= firstOfVillage && !t.roll.Terms.Drill }
+
 // hasRoom reports whether a way of this station takes one more try. Ends go beyond the budget.
 func (t *turn) hasRoom(way string, d due) bool {
-	s, own, r := slot{way, d.first(), d.end > 0, d.answered}, sender{t.bell.Self.Station, way}, t.roll
+	s, own, r := slot{way, t.goesFirst(d), d.end > 0, d.answered}, sender{t.bell.Self.Station, way}, t.roll
 	if _, asked := t.room[s]; !asked {
 		left := t.senders.budget(own)
 		if way == ByLoudspeaker {
@@ -206,10 +209,12 @@ func (t *turn) clerksNote(d due, waited time.Duration) (Result, bool) {
 func (t *turn) newTry(d due, way string) Try {
 	r := t.roll
 	try := r.tryFor(d.person, t.open, d.end, t.bell.Now())
-	try.Way, try.Number, try.First, try.ForTownship, try.Answered = way, d.number, d.first(), d.forTownship, d.answered
+	try.Way, try.Number, try.First, try.ForTownship, try.Answered = way, d.number, t.goesFirst(d), d.forTownship, d.answered
 	try.round, try.way, try.answers = r.Round, way, r.answers[d.person]
 	if try.Ended {
-		try.way = d.way
+		try.way, try.version = d.way, d.end%theEnd
+	} else if len(r.back) > 0 {
+		try.version = r.Version
 	}
 	if d.who != nil {
 		try.Link = t.linkFor(d.who)

@@ -98,6 +98,7 @@ func (r *Room) Tick(ways Ways) {
 	r.cfg.Texts.CheckVoices()
 	r.nameReplies()
 	r.tellDesks()
+	slices.SortStableFunc(current, func(a, b *book) int { return trueFirst(!a.Terms.Drill, !b.Terms.Drill) }) // a real end too
 	r.caller.tick(current, ways)
 }
 
@@ -108,15 +109,15 @@ func (r *Room) all() []*book {
 	slices.SortFunc(list, func(a, b *book) int {
 		order := trueFirst(a.open(now), b.open(now))
 		if a.open(now) && b.open(now) {
-			order = graverFirst(a.Terms, b.Terms)
+			order = GraverFirst(a.Terms, b.Terms)
 		}
 		return cmp.Or(order, b.issuedAt.Compare(a.issuedAt), cmp.Compare(a.Warning, b.Warning))
 	})
 	return list
 }
 
-// graverFirst puts real before drill, then an order to move, then the higher level.
-func graverFirst(a, b alerts.WarningTerms) int {
+// GraverFirst puts real before drill, then an order to move, then the higher level.
+func GraverFirst(a, b alerts.WarningTerms) int {
 	return cmp.Or(trueFirst(!a.Drill, !b.Drill), trueFirst(a.Move, b.Move), cmp.Compare(rankOf(b.Level), rankOf(a.Level)))
 }
 

@@ -38,7 +38,7 @@ func (r roll) tryFor(who alerts.PersonID, open []roll, end uint64, now time.Time
 	for _, h := range others {
 		t.Holds = append(t.Holds, h.terms)
 	}
-	switch first := r.stillHolds(who, others, t.Ended); {
+	switch first := r.stillHolds(who, others); {
 	case first == "":
 	case !t.Ended:
 		t.Text = first + "另有" + t.Text
@@ -84,14 +84,14 @@ func advice(t alerts.WarningTerms) string {
 	return strings.TrimRight(strings.Join(strings.Fields(t.Advice), " "), "。") + "。"
 }
 
-// stillHolds returns the sentences that go before all else. After an end they repeat the gravest's words: it may have the same name.
-func (r roll) stillHolds(who alerts.PersonID, others []holding, ended bool) (text string) {
+// stillHolds returns the sentences that go before all else. They repeat the gravest's words, lest it be taken for the other.
+func (r roll) stillHolds(who alerts.PersonID, others []holding) (text string) {
 	for k, h := range others {
 		text += title(h.terms) + r.scope(who, h.villages) + "仍然有效"
 		if h.terms.Move {
 			text += "，要转移"
 		}
-		if k == 0 && ended {
+		if k == 0 {
 			text += "：" + advice(h.terms)
 		} else {
 			text += "。"

@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -65,7 +66,7 @@ func (o *Office) erasureOrders(ctx context.Context, in alerts.IncidentID, reason
 // erasable returns the attachments and photos that the events of an incident name, and how many texts stand in the events. Of an
 // archived incident it names none, which means all.
 func (o *Office) erasable(ctx context.Context, in alerts.IncidentID) (names []alerts.Hash, signed int, err error) {
-	for _, l := range o.peer.Directory().Log { // a warning has only its recordings to erase
+	for _, l := range cmp.Or(o.peer.Directory(), new(alerts.Directory)).Log { // a warning has only its recordings to erase
 		if set, is := l.Event.Body.(*alerts.WarningSet); is && set.Warning == string(in) && set.Voice.Seconds > 0 && l.Verdict.Code != alerts.Forbidden {
 			names = append(names, set.Voice.SHA256)
 		}

@@ -8,6 +8,8 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isCurrent, Warnings, warningChimes } from '../../lib/desk/warnings.svelte';
   import OneBar from '../../parts/OneBar.svelte';
+  import WarningTile from '../../parts/WarningTile.svelte';
+  import { isOrder } from '../../words/warning';
   import { say } from '../../words/words.svelte';
   import Foot from './Foot.svelte';
   import Front from './Front.svelte';
@@ -133,6 +135,9 @@
     <div class="front">
       <!-- A component that fails to render must not take the panic button with it. -->
       <svelte:boundary onerror={tell}>
+        {#if visit.front.at === 'alarm' && warnings.list[0] && isOrder(warnings.list[0])}
+          <WarningTile warning={warnings.list[0]} all={warnings.list} open={() => visit.go({ at: 'warning' })} />
+        {/if}
         {#key visit.turn}<Front {desk} {visit} {page} warnings={warnings.list.filter(isCurrent)} />{/key}
         {#snippet failed()}
           <p role="alert">{say('kiosk.broken')}</p>

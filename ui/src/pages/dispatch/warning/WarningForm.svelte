@@ -32,6 +32,8 @@
   } = $props();
 
   const issuerKey = 'hive.warning.issuer';
+  /** How many ms a recording that was finished just now has to arrive. */
+  const uploadWithin = 2000;
 
   // svelte-ignore state_referenced_locally
   const begun = given;
@@ -40,6 +42,7 @@
   let villages = $state.raw<WarningVillage[]>();
   let review = $state.raw<{ body: WarningDraft; forecast: WarningForecast }>();
   let spoken = $state<Spoken>({});
+  let speaking = $state(false);
   let summary = $state<HTMLElement>();
   let busy = $state(false);
   let trouble = $state('');
@@ -87,6 +90,7 @@
   }
 
   async function send(body: WarningDraft): Promise<void> {
+    await Promise.race([spoken.uploaded, new Promise((done) => setTimeout(done, uploadWithin))]);
     const isRetry = !of && fields.id !== '';
     fields.id ||= newID();
     const made = await desk.client.change<WarningView>(of ? `/v1/warnings/${of.id}` : '/v1/warnings', { ...body, id: fields.id, voice: spoken.taken?.voice }).catch(failed);
@@ -135,7 +139,7 @@
           {/if}
         {/each}
         <Terms {terms} facts="{terms.issuer} · {say('roll.until', { time: minuteWords(terms.until * 1000) })}" />
-        {#if !warnings.plain && review.forecast.way !== 'page'}<Voice bind:spoken client={desk.client} {body} {of} />{/if}
+        {#if !warnings.plain && review.forecast.way !== 'page'}<Voice bind:spoken bind:speaking client={desk.client} {body} {of} />{/if}
         {#if fields.first.trim()}<p><strong>{say('roll.form.first.are', { n: body.first?.length ?? 0 })}</strong> {namesOf(body.first)}</p>{/if}
         <ul aria-label={say('roll.form.villages')}>
           {#each byTownship(chosen) as t (t.name)}
@@ -146,7 +150,7 @@
       <div><Forecast forecast={spoken.taken?.forecast ?? review.forecast} isChange={of !== undefined} /></div>
     </div>
     <div class="foot">
-      <button type="button" class="act" disabled={busy || older.length > 0} onclick={() => attempt(() => send(body))}>{say(of ? 'roll.form.send.change' : terms.drill ? 'roll.form.send.drill' : 'roll.form.send')}</button>
+      <button type="button" class="act" disabled={busy || speaking || older.length > 0} onclick={() => attempt(() => send(body))}>{say(of ? 'roll.form.send.change' : terms.drill ? 'roll.form.send.drill' : 'roll.form.send')}</button>
       <button type="button" disabled={busy} onclick={() => (review = undefined)}>{say('roll.form.back')}</button>
       <Trouble said={trouble} />
     </div>

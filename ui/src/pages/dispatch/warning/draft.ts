@@ -36,7 +36,7 @@ export type Fields = {
 };
 
 /** A recording, the words it was made for, and the station's answer once it has it. It does not outlive its form. */
-export type Spoken = { wav?: Blob | undefined; words?: string; taken?: { voice: string; forecast: WarningForecast } | undefined };
+export type Spoken = { wav?: Blob | undefined; words?: string; uploaded?: Promise<unknown>; taken?: { voice: string; forecast: WarningForecast } | undefined };
 
 export const timeField = (at: number): string => inputTime(new Date(at).toISOString());
 const seconds = (field: string): number => fromInput(field).getTime() / 1000;

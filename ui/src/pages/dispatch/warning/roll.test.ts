@@ -26,7 +26,7 @@ test('a row says the most telling thing that happened', () => {
   const silent = (...people: WarningPerson[]): string => happened(row('a', 'silent', { people }));
   expect(silent(cadre({ tries: 3, last: 'no_answer' }), cadre({ tries: 1, last: 'failed' }))).toBe('叫了 3 遍，没人答复');
   expect(silent(cadre({ last: 'failed' }), cadre({ last: 'wrong_number' }))).toBe('联系不上（共 2 人）');
-  expect(silent(cadre({ answer: 'away' }), cadre({ name: '孙玉兰', last: 'no_key' }))).toBe('孙玉兰：接了，没按“收到”');
+  expect(silent(cadre({ answer: 'away' }), cadre({ name: '孙玉兰', last: 'no_key' }))).toBe('孙玉兰：接了，没按键或没听完');
   expect(happened(row('a', 'answered', { sent_to_door: at, answer: { by: '白雪', way: 'desk', at } }))).toMatch(/^人工记的：白雪/);
 });
 
