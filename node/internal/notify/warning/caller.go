@@ -160,7 +160,7 @@ func (c *caller) tick(current []*book, ways Ways) {
 	for _, b := range current {
 		notes := map[uint64][]alerts.WarningTry{b.Round: c.renumbered(b, before)}
 		for _, r := range results {
-			if r.Warning == b.Warning && (r.round == b.Round || r.result.reached()) { // who has had earlier words is told of the end
+			if r.Warning == b.Warning && (r.round == b.Round || r.round < b.Round && r.result.reached()) { // who has had earlier words is told of the end
 				notes[r.round] = append(notes[r.round], r.note(r.result))
 			}
 		}
