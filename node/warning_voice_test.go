@@ -123,6 +123,7 @@ func TestARecordingReachesLinesAndLoudspeakersAndIsErasedThere(t *testing.T) {
 		m.net.Heal()
 		m.eventually(time.Minute, "the other post has it", plays(caojiawu, w))
 		m.photoAt(draft.Voice, post, caojiawu, zhangyong)
+		m.eventually(time.Minute, "the warning is recorded", func() bool { return !m.nodes[post].warnings.List(m.subject(post, "disp-li")).Warnings[0].Provisional })
 
 		listen := func(at, token string) int {
 			status, _, _ := m.fetch(at, "GET", "/v1/media/"+draft.Voice.String(), token, nil)
