@@ -75,7 +75,7 @@ async function setUpLine(page) {
   await click('试打电话');
   await dialog.getByLabel('您手边的手机号').fill('13800138000');
   await click('开始测试');
-  await dialog.getByText(/有不确定的项目|有项目未通过/).waitFor(); // its answer can overtake its ringing, which decides between these
+  await dialog.getByText('有不确定的项目').waitFor();
   await dialog.getByText('应答检测').waitFor(); // this gateway answers as soon as it has dialled
   await shot(page, 'line-test');
   await page.keyboard.press('Escape');
