@@ -14,10 +14,10 @@ func (s Subject) Within(p Place) Subject {
 // In returns the subject with only the roles that count in an area. An empty id is a place in no known area.
 func (s Subject) In(area string) Subject { return s.Within(Place{Grid: area}) }
 
-// AreaNear returns the id of the area to which a station at p belongs: the one that contains it, or the nearest grid
+// AreaNear returns the id of the area to which a station at p belongs: that of its place, or the nearest grid
 // if that is none or only the county. It is empty if the territory has neither.
 func (t *Territory) AreaNear(p Point) string {
-	a := t.AreaAt(p)
+	a := t.AreaOf(Place{Point: &p})
 	if a == nil || a.Kind == AreaCounty {
 		a = t.Nearest(p)
 	}
@@ -27,11 +27,12 @@ func (t *Territory) AreaNear(p Point) string {
 	return a.ID
 }
 
-// Scope is the part of history that a reader's areas leave him. Incidents in no known area are everybody's.
+// Scope is the part of history that a reader's areas leave him. Incidents in no known area are his too, unless it is Closed.
 type Scope struct {
 	Areas     []string // ids of the areas whose incidents he finds and counts, sorted
 	Sealed    []string // those of them in which he finds sealed incidents, too
 	Townships []string // names of the townships in which these areas lie
+	Closed    bool     // none of his roles counts outside all known areas
 }
 
 // ScopeOf returns the scope of who, or nil if no area limits what he reads of history.
@@ -39,7 +40,7 @@ func (r *Rules) ScopeOf(who Subject) *Scope {
 	if who.Bounds == nil {
 		return nil
 	}
-	t, s := who.Bounds.territory, &Scope{}
+	t, s := who.Bounds.territory, &Scope{Closed: r.MayReadReports(who.In("")) != nil}
 	for k := range t.Areas {
 		a := &t.Areas[k]
 		here := who.In(a.ID)
@@ -56,7 +57,7 @@ func (r *Rules) ScopeOf(who Subject) *Scope {
 			}
 		}
 	}
-	if len(s.Areas) == len(t.Areas) && (len(s.Sealed) == len(t.Areas) || !r.MayCountSealed(who)) {
+	if !s.Closed && len(s.Areas) == len(t.Areas) && (len(s.Sealed) == len(t.Areas) || !r.MayCountSealed(who)) {
 		return nil
 	}
 	slices.Sort(s.Areas)
@@ -74,7 +75,9 @@ func (s Span) Shows(m *IncidentSummary) bool {
 	return s.reaches(m.Area) && (!m.Sealed || s.showsSealed(m.Area))
 }
 
-func (s Span) reaches(area string) bool { return s.Scope == nil || hasArea(s.Scope.Areas, area) }
+func (s Span) reaches(area string) bool {
+	return s.Scope == nil || hasArea(s.Scope.Areas, area) && (area != "" || !s.Scope.Closed)
+}
 
 func (s Span) showsSealed(area string) bool {
 	return s.Sealed && (s.Scope == nil || hasArea(s.Scope.Sealed, area))

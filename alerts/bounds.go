@@ -46,23 +46,52 @@ func BoundsOf(now []Grant, territory *Territory) *Bounds {
 	return &Bounds{areas, territory}
 }
 
-// Within returns the roles that count at a place. In a place outside all known areas every role counts, so that no
-// incident falls between two townships.
+// Within returns the roles that count at a place. Outside all known areas every role counts, so that no incident falls between two
+// townships, but for one that is limited to villages and grids without a border: nearly every place is outside those.
 func (b *Bounds) Within(roles []Role, p Place) []Role {
 	if b == nil {
 		return roles
 	}
-	over := b.territory.Enclosing(b.territory.AreaOf(p))
-	if len(over) == 0 {
-		return roles
+	t := b.territory
+	over := t.Enclosing(t.AreaOf(p))
+	if _, coarse := p.Coarse(); len(over) > 0 && isVillage(over[0]) { // a coarse place may be in any grid of the village
+		over = append(over, slices.DeleteFunc(t.GridsIn(over[0]), func(g *Area) bool { return !coarse && g.Bordered() })...)
 	}
-	if _, coarse := p.Coarse(); coarse && isVillage(over[0]) { // it may be in any grid of the village
-		over = append(over, slices.DeleteFunc(b.territory.Grids(), func(g *Area) bool { return g.Parent != over[0].ID })...)
+	counts := func(id string) bool {
+		return len(over) == 0 && !t.Area(id).Unbordered() || slices.ContainsFunc(over, func(a *Area) bool { return a.ID == id })
 	}
 	return slices.DeleteFunc(slices.Clone(roles), func(r Role) bool {
 		areas, bound := b.areas[r]
-		return bound && !slices.ContainsFunc(over, func(a *Area) bool { return slices.Contains(areas, a.ID) })
+		return bound && !slices.ContainsFunc(areas, counts)
 	})
+}
+
+// CoverVillages widens the bounds of dispatchers to the villages without a border for which nobody has a desk, so that these are
+// every dispatcher's, as a place in no area is. The bounds must not be in use yet.
+func CoverVillages(people []Person) {
+	var desks []Subject
+	for _, p := range people {
+		if p.Has(Dispatcher, TownshipCentre, CountyCentre) {
+			if p.Bounds == nil {
+				return
+			}
+			desks = append(desks, Subject{Roles: p.Roles, Bounds: p.Bounds})
+		}
+	}
+	if len(desks) == 0 {
+		return
+	}
+	var open []string
+	for _, v := range desks[0].Bounds.territory.Villages() {
+		if v.Unbordered() && !slices.ContainsFunc(desks, func(s Subject) bool { return s.In(v.ID).Has(Dispatcher, TownshipCentre, CountyCentre) }) {
+			open = append(open, v.ID)
+		}
+	}
+	for _, s := range desks {
+		if s.Bounds.areas[Dispatcher] != nil && s.In("").Has(Dispatcher) {
+			s.Bounds.areas[Dispatcher] = append(s.Bounds.areas[Dispatcher], open...)
+		}
+	}
 }
 
 // deskOnly reports whether only police posts and centres may sign the event.

@@ -140,7 +140,7 @@ func (t *Territory) inside(p *problems, a, up *Area) {
 // outside counts the points of a that lie outside up. For an area given by centre and radius only the centre counts,
 // since the radius is an uncertainty.
 func (a *Area) outside(up *Area, moved func(Point) Point) (first Point, n int) {
-	if len(up.Outline) == 0 && up.Centre == nil {
+	if !up.Bordered() {
 		return first, 0
 	}
 	look := func(q Point) {
@@ -154,7 +154,7 @@ func (a *Area) outside(up *Area, moved func(Point) Point) (first Point, n int) {
 		n++
 	}
 	if len(a.Outline) == 0 {
-		if a.Centre != nil {
+		if a.Bordered() {
 			look(*a.Centre)
 		}
 		return first, n

@@ -152,7 +152,7 @@ func (t *Territory) addFeature(p *territoryReader, number int, f geoFeature) {
 	if f.Geometry != nil {
 		p.geometry(where, f.Geometry, &a)
 	} else {
-		p.inArea(a.Kind.depth() > AreaTownship.depth(), &a, "没有边界：请画出边界，或给出中心点和半径", "it has no geometry: give its outline, or a Point and a radius in metres")
+		a.Radius = 0
 	}
 	t.Areas = append(t.Areas, a)
 }
@@ -228,9 +228,10 @@ type writtenFeature struct {
 }
 
 // GeoJSON writes the territory so that ParseTerritory can read it. Each feature is one line, which makes changes easy
-// to compare and takes a quarter of the space of indented JSON.
+// to compare and takes a quarter of the space of indented JSON. It writes what is Stored.
 func (t *Territory) GeoJSON() ([]byte, error) {
 	var features []writtenFeature
+	t = t.Stored()
 	for k := range t.Areas {
 		a := &t.Areas[k]
 		f := writtenFeature{Type: "Feature", Properties: geoProperties{ID: a.ID, Name: a.Name, Kind: string(a.Kind), Parent: a.Parent, People: a.People}}

@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"cmp"
 	"strings"
 	"unicode/utf8"
 )
@@ -62,7 +63,7 @@ func (t *Territory) landmark(of *Area, said string) (best *Landmark) {
 	places := t.NamedPlaces()
 	for k := range places {
 		l := &places[k]
-		if of != nil && (of.Centre == nil || of.Centre.Distance(l.Point) > landsAround*of.Radius) || !named(l.Name, texts) {
+		if of != nil && (of.Centre == nil || of.Centre.Distance(l.Point) > landsAround*cmp.Or(of.Radius, villageRadius)) || !named(l.Name, texts) {
 			continue
 		}
 		switch {

@@ -52,8 +52,16 @@ type Subject struct {
 	ReportsFor StationID
 }
 
-// Owns reports whether the person is responsible for the place's grid.
-func (s Subject) Owns(p Place) bool { return p.Grid != "" && slices.Contains(s.Grids, p.areaID()) }
+// Owns reports whether the person is responsible for the place's grid. A place in a village is in each of its grids without a border.
+func (s Subject) Owns(p Place) bool {
+	return p.Grid != "" && slices.ContainsFunc(s.Grids, func(id string) bool {
+		if id == p.areaID() || s.Bounds == nil {
+			return id == p.areaID()
+		}
+		g := s.Bounds.territory.Area(id)
+		return g.Unbordered() && g.Kind == AreaGrid && g.Parent == p.areaID()
+	})
+}
 
 // Listener is a person or kiosk that may hear an alarm, with everything that decides it.
 type Listener struct {

@@ -23,7 +23,7 @@ func (t *Territory) CheckPlausible(k *CountyReference) error {
 		if a.Centre != nil {
 			p.checkLocation(Textf("“%[3]s”", "feature %q (%s %s)", a.ID, a.Kind, a.Name), *a.Centre)
 		}
-		p.inArea(len(a.Outline) == 0 && a.Centre != nil && a.Radius < leastRing, a,
+		p.inArea(len(a.Outline) == 0 && a.Bordered() && a.Radius < leastRing, a,
 			"半径只有 %v 米，太小了：一公里请写 1000", "a radius of %v metres is too small: write 1000 for a kilometre", a.Radius)
 		if k != nil && k.Person != nil {
 			for _, who := range a.People {

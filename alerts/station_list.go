@@ -31,6 +31,9 @@ type ListedStation struct {
 	Township string      `json:"township,omitempty"` // by name
 	Place    *Point      `json:"place,omitempty"`    // nil: not known yet
 	Cell     CellID      `json:"cell,omitempty"`     // for its box's certificate; "": that of its township
+
+	// First is the station with which its line of successors began, for Territory.WithStations; "": itself.
+	First StationID `json:"-"`
 }
 
 // StationList is the document of KindStationsSet.

@@ -10,8 +10,8 @@ import (
 // village knows nothing of streets. They only decide who is asked first: street_turn.go.
 
 const (
-	// namedRadius marks a street of which only the name is known. Every area below a township needs a geometry, so it is a
-	// circle anywhere in its parent, with the smallest radius that a map may have.
+	// namedRadius marks a street of which only the name is known, as stations before FormatNames read one: a circle anywhere in its
+	// parent, with the smallest radius that a map may have.
 	namedRadius = leastRing
 	// streetAccuracy is the uncertainty in metres above which a point does not tell its street.
 	streetAccuracy = 50

@@ -2,6 +2,7 @@ package alerts
 
 import (
 	"cmp"
+	"math"
 	"slices"
 )
 
@@ -22,7 +23,7 @@ func (k AreaKind) depth() int {
 	return slices.Index([]AreaKind{"", AreaCounty, AreaTownship, AreaVillage, AreaGrid, AreaStreet}, k)
 }
 
-// Area is an area of the county. It has an outline, a centre with a radius, or only a name.
+// Area is an area of the county. It has an outline, a centre with a radius, or only a name: see Bordered.
 type Area struct {
 	ID      string
 	Name    string
@@ -33,7 +34,8 @@ type Area struct {
 	Radius  float64    // metres
 	People  []PersonID // the grid workers and leaders responsible for it
 
-	box box
+	box     box
+	derived bool // from the list of stations
 }
 
 // Territory is the map of the county's areas and landmarks. It is never changed while in use; Indexed prepares it for
@@ -45,17 +47,22 @@ type Territory struct {
 	Areas     []Area
 	Landmarks []Landmark
 
-	byID map[string]int
-	own  map[PersonID][]string
+	byID     map[string]int
+	own      map[PersonID][]string
+	grids    map[string][]int // by the id of their parent
+	villages []int            // those with a position, and grounds
+
+	// What WithStations found, by the ids of stations and of areas.
+	stations map[StationID]string
+	homes    map[string][]ListedStation
+	grounds  map[string]bool
 }
 
 // Indexed returns a copy with everything that queries need: bounding boxes, centres, and areas by id.
 func (t Territory) Indexed() *Territory {
 	t.Areas = slices.Clone(t.Areas)
-	t.byID, t.own = map[string]int{}, map[PersonID][]string{}
 	for k := range t.Areas {
 		a := &t.Areas[k]
-		t.byID[a.ID] = k
 		if len(a.Outline) > 0 {
 			a.box = boxOf(a.Outline)
 			centre, radius := a.box.middle(), 0.0
@@ -64,11 +71,28 @@ func (t Territory) Indexed() *Territory {
 			}
 			a.Centre, a.Radius = &centre, radius
 		}
+	}
+	t.index()
+	return &t
+}
+
+func (t *Territory) index() {
+	t.byID, t.own, t.grids, t.villages = map[string]int{}, map[PersonID][]string{}, map[string][]int{}, nil
+	for k := range t.Areas {
+		t.byID[t.Areas[k].ID] = k
+	}
+	for k := range t.Areas {
+		a := &t.Areas[k]
 		for _, p := range a.People {
 			t.own[p] = append(t.own[p], a.ID)
 		}
+		if a.Kind == AreaGrid {
+			t.grids[a.Parent] = append(t.grids[a.Parent], k)
+		}
+		if a.Centre != nil && (isVillage(a) || a.Kind == AreaGrid && !isVillage(&t.Areas[t.byID[a.Parent]])) {
+			t.villages = append(t.villages, k)
+		}
 	}
-	return &t
 }
 
 // Area returns an area by id, or a grid by name, or nil.
@@ -124,7 +148,8 @@ func (t *Territory) areaAt(p Point, deepest AreaKind) *Area {
 	return best
 }
 
-// AreaOf returns the area that a place names, otherwise the one that contains its point, or nil.
+// AreaOf says where a place belongs: to the area that it names, else to the village or grid whose border holds its point, else to
+// the nearest village if that has no border, else to the wider area around it. It may be nil.
 func (t *Territory) AreaOf(p Place) *Area {
 	id, coarse := p.Coarse()
 	if a := t.Area(id); a != nil {
@@ -133,7 +158,34 @@ func (t *Territory) AreaOf(p Place) *Area {
 	if p.Point == nil || coarse && id == "" { // that point is the centre of a village nearby
 		return nil
 	}
-	return t.AreaAt(*p.Point)
+	in := t.AreaAt(*p.Point)
+	near, metres := t.nearestVillage(*p.Point, farthestField, true)
+	if near != nil && t.grounds[near.ID] && metres > 0 { // a post's circle is no border between villages
+		near, metres = t.nearestVillage(*p.Point, villageReach, false)
+	}
+	switch {
+	case !near.Unbordered():
+	case metres == 0: // a neighbourhood may lie within another's border
+		return near
+	case in == nil, in.Kind == AreaCounty, in.ID == near.Parent, t.grounds[in.ID]:
+		return near
+	}
+	return in
+}
+
+// nearestVillage returns the village within reach whose middle is nearest to p, or nil. If grounds is set, those of posts count.
+func (t *Territory) nearestVillage(p Point, reach float64, grounds bool) (best *Area, metres float64) {
+	const degree = 110_000 // metres of latitude, at least
+	for _, k := range t.villages {
+		a := &t.Areas[k]
+		if math.Abs(a.Centre.Lat-p.Lat)*degree > reach {
+			continue
+		}
+		if d := a.Centre.Distance(p); d < reach && (grounds || !t.grounds[a.ID]) {
+			best, reach = a, d
+		}
+	}
+	return best, reach
 }
 
 // Nearest returns the grid with the nearest centre: a place between two villages must belong to somebody.

@@ -3,49 +3,40 @@ package alerts
 import (
 	"cmp"
 	"slices"
-	"strings"
 )
 
 // Whose village is this? A village's people are those whose home is one of its stations, with or without a box (HomesOf), and
 // those who are responsible for its grid (Subject.Serves). Every path asks here: a report, a correction, a round.
 
 const (
-	// villageReach is how far from its listed place, in metres, a village reaches that the territory does not have.
-	villageReach = 1_500
+	// villageReach is how far from its middle, in metres, a village's houses reach, and farthestField how far its land does.
+	villageReach  = 1_500
+	farthestField = 5_000
 	// maxFound limits the stations, and the workers, that one VillageFound names.
 	maxFound = 10
 )
 
-// HomesOf returns the stations of the village in which a place lies, with or without a box, the nearest first: those named
-// after it, or else the nearest in it. A place in no village of the territory belongs to the nearest village within reach.
+// HomesOf returns the stations of the village to which a place belongs, with or without a box, the nearest first. A place just
+// outside all borders has those of the nearest village. listed is not needed for a territory that WithStations made.
 func (t *Territory) HomesOf(p Place, listed []ListedStation) (homes []StationID) {
+	if t.stations == nil {
+		t = t.WithStations(listed)
+	}
 	village := t.VillageAround(t.AreaOf(p))
-	at, reach := p.Point, float64(villageReach)
-	if village != nil {
-		at, reach = cmp.Or(at, village.Centre), reach+2*village.Radius
+	if village == nil && p.Point != nil {
+		village, _ = t.nearestVillage(*p.Point, villageReach, false)
 	}
-	near := slices.DeleteFunc(slices.Clone(listed), func(s ListedStation) bool {
-		return s.Kind != Village || s.Place == nil || at == nil || s.Place.Distance(*at) > reach
-	})
-	slices.SortStableFunc(near, func(a, b ListedStation) int { return cmp.Compare(a.Place.Distance(*at), b.Place.Distance(*at)) })
-	var nearest []StationID
-	for _, s := range near {
-		if village == nil {
-			return []StationID{s.ID}
-		}
-		in, named := t.VillageAround(t.AreaAt(*s.Place)), strings.HasPrefix(strings.TrimPrefix(s.Name, s.Township), village.Name)
-		switch {
-		case named && (in == village || in == nil): // a list's coordinates may lie just outside the border
-			homes = append(homes, s.ID)
-		case in != village || nearest != nil:
-		case *s.Place == *at && homes == nil: // a neighbourhood within another village's border has its own people
-			return []StationID{s.ID}
-		default:
-			nearest = []StationID{s.ID}
-		}
+	if village == nil {
+		return nil
 	}
-	if homes == nil {
-		return nearest
+	metres := func(s ListedStation) float64 {
+		if at := cmp.Or(p.Point, village.Centre); s.Place != nil && at != nil {
+			return s.Place.Distance(*at)
+		}
+		return CountyRing
+	}
+	for _, s := range slices.SortedStableFunc(slices.Values(t.homes[village.ID]), func(a, b ListedStation) int { return cmp.Compare(metres(a), metres(b)) }) {
+		homes = append(homes, s.ID)
 	}
 	return homes[:min(len(homes), maxFound)]
 }

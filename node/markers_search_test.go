@@ -69,7 +69,7 @@ var readingRoutes = []string{
 
 // publicRoutes answer everybody alike, so that they are searched once at each station. The last ones are not part of the API.
 var publicRoutes = []string{
-	"/v1/rules", "/v1/rules/text", "/v1/grids", "/v1/territory", "/v1/stations", "/v1/stations/{station}/phones", "/v1/cells", "/v1/entry",
+	"/v1/rules", "/v1/rules/text", "/v1/grids", "/v1/areas", "/v1/territory", "/v1/stations", "/v1/stations/{station}/phones", "/v1/cells", "/v1/entry",
 	"/v1/map", "/v1/map/{id}", "/board", "/metrics", "/healthz", "/readyz",
 }
 

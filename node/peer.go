@@ -75,6 +75,7 @@ func (n *Node) clusterEvents() cluster.Events {
 		KeptBy:   func(event alerts.Hash, by alerts.StationID) { n.durability.AddCopy(event, by) },
 		Member: func(m gossip.Member) {
 			n.maps.MemberChanged(m)
+			n.county.DirectoryChanged()
 			n.view.QueueChange(api.Change{Stations: true})
 		},
 		MapDamaged:     func() { n.maps.ReportDamage() },

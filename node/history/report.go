@@ -136,7 +136,9 @@ func spanCondition(s alerts.Span) condition {
 		}
 	}
 	if s.Scope != nil {
-		w = w.and(inAreas(s.Scope.Areas))
+		if w = w.and(inAreas(s.Scope.Areas)); s.Scope.Closed {
+			w = w.and("area <> ''")
+		}
 	}
 	return w
 }

@@ -46,6 +46,8 @@ func (s *configServer) routes(r *router) {
 	add(r, anyone, get("/v1/rules/text", "get-rules-text", "Get the rules as YAML", "county"), s.rulesText)
 	add(r, anyone, get("/v1/grids", "list-grids", "Get the territory as maps draw it", "county"), s.grids)
 	r.compressed["GET /v1/rules"], r.compressed["GET /v1/grids"] = true, true // every page loads them before its first view
+	add(r, signedIn, get("/v1/areas", "list-areas", "Get the tree of townships, villages, grids and streets", "county"), s.areas)
+	r.compressed["GET /v1/areas"] = true
 	setTerritory := post("/v1/territory", "set-territory", "Replace the territory", 202, "county")
 	setTerritory.Description, setTerritory.MaxBodyBytes = setTerritoryDoc, maxConfigBody
 	add(r, signedIn, setTerritory, s.setTerritory)

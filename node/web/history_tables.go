@@ -43,7 +43,7 @@ func displayNames(h homes, county County, changes ConfigChanges) Names {
 	for _, i := range h.all() {
 		n.Stations[i.ID] = i.Name
 	}
-	for _, g := range county.Territory().Grids() {
+	for _, g := range county.Territory().Areas {
 		n.areas[g.ID] = g.Name
 	}
 	return n

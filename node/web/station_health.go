@@ -56,7 +56,8 @@ func (s stationHealthServer) list(_ context.Context, c *call, _ *struct{}) (*sta
 	if c.who != nil && c.who.Bounds != nil {
 		territory := s.county.Territory()
 		out.Body.Stations = slices.DeleteFunc(out.Body.Stations, func(st api.StationHealth) bool {
-			return st.ID != out.Body.Station && st.Place != nil && !watchesStations(c.who.In(territory.AreaNear(*st.Place)))
+			in := territory.AreaOfStation(st.ID, st.Place)
+			return st.ID != out.Body.Station && in != nil && !watchesStations(c.who.In(in.ID))
 		})
 	}
 	return out, nil

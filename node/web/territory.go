@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/county/rounds"
 	"hivemesh/node/internal/office/territoryfile"
 )
 
@@ -21,10 +22,12 @@ type Territory struct {
 
 	Townships []alerts.Coded `json:"townships,omitempty" doc:"with or without an outline"`
 
+	Named []alerts.Coded `json:"named,omitempty" doc:"the other areas that a place can name: villages that are divided or have no position, and grids without a border"`
+
 	Former []alerts.Coded `json:"former,omitempty" doc:"areas that only earlier versions had; incidents from then still name them"`
 }
 
-// Grid is one grid (网格): its centre, and the radius in metres that covers it.
+// Grid is a grid (网格) with a border, or a village that has none such: its centre, and the radius in metres that covers it.
 type Grid struct {
 	ID       string       `json:"id"`
 	Name     string       `json:"name"`
@@ -44,8 +47,10 @@ type Street struct {
 
 func streetsView(t *alerts.Territory) (out []Street) {
 	grids := map[*alerts.Area][]string{}
-	for _, g := range t.Grids() {
-		grids[t.VillageAround(g)] = append(grids[t.VillageAround(g)], g.ID)
+	for k := range t.Areas {
+		if g := &t.Areas[k]; g.Kind == alerts.AreaGrid || t.Undivided(g) {
+			grids[t.VillageAround(g)] = append(grids[t.VillageAround(g)], g.ID)
+		}
 	}
 	for k := range t.Areas {
 		if a := &t.Areas[k]; a.Kind == alerts.AreaStreet && t.VillageAround(a) != nil {
@@ -75,17 +80,16 @@ func territoryView(t *alerts.Territory) Territory {
 	out := Territory{Version: t.Version, Grids: []Grid{}, Landmarks: []Landmark{}, Outlines: []Outline{}, Note: t.Note}
 	for k := range t.Areas {
 		a := &t.Areas[k]
-		if a.Kind == alerts.AreaGrid && a.Centre != nil {
-			g := Grid{ID: a.ID, Name: a.Name, Place: *a.Centre, Radius: a.Radius}
-			for _, up := range t.Enclosing(a) {
-				switch up.Kind {
-				case alerts.AreaTownship:
-					g.Township = up.Name
-				case alerts.AreaVillage:
-					g.Village = up.Name
-				}
+		switch village := t.VillageAround(a); {
+		case t.Undivided(a) && a.Centre != nil:
+			g := Grid{ID: a.ID, Name: a.Name, Township: t.TownshipOf(a), Place: *a.Centre, Radius: t.Circle(a).Radius}
+			if village != a {
+				g.Village = village.Name
 			}
 			out.Grids = append(out.Grids, g)
+		case village != nil && a.Kind != alerts.AreaStreet:
+			name := rounds.NameOf(t, a)
+			out.Named = append(out.Named, alerts.Coded{ID: a.ID, Name: alerts.Text{Zh: name, En: name}})
 		}
 		if a.Kind == alerts.AreaTownship {
 			out.Townships = append(out.Townships, alerts.Coded{ID: a.ID, Name: alerts.Text{Zh: a.Name, En: a.Name}})
@@ -134,5 +138,39 @@ type gridsOutput struct{ Body Territory }
 func (s *configServer) grids(context.Context, *call, *struct{}) (*gridsOutput, error) {
 	out := &gridsOutput{Body: territoryView(s.county.Territory())}
 	out.Body.Former = s.changes.FormerNames(alerts.KindTerritorySet)
+	return out, nil
+}
+
+// namedArea is one name of the county's tree.
+type namedArea struct {
+	ID       string             `json:"id"`
+	Name     string             `json:"name" doc:"a street's is without that of its village"`
+	Kind     alerts.AreaKind    `json:"kind" enum:"county,township,village,grid,street" doc:"village also for one that the territory keeps as a grid"`
+	Parent   string             `json:"parent,omitempty"`
+	Border   bool               `json:"border,omitempty" doc:"it has an outline, or a centre and a radius"`
+	Place    *alerts.Point      `json:"place,omitempty" doc:"of a village; without one, alarms cannot find its people"`
+	Stations []alerts.StationID `json:"stations,omitempty" doc:"a village's entries in the list of stations, with or without a box"`
+}
+
+type areasOutput struct {
+	Body struct {
+		Version uint64      `json:"version" doc:"of the territory"`
+		Areas   []namedArea `json:"areas"`
+	}
+}
+
+func (s *configServer) areas(context.Context, *call, *struct{}) (*areasOutput, error) {
+	t, out := s.county.Territory(), &areasOutput{}
+	out.Body.Version, out.Body.Areas = t.Version, make([]namedArea, len(t.Areas))
+	for k := range t.Areas {
+		a := &t.Areas[k]
+		n := namedArea{ID: a.ID, Name: a.Name, Kind: a.Kind, Parent: a.Parent, Border: a.Bordered() && !a.OnlyNamed()}
+		if t.IsVillage(a) {
+			n.Kind, n.Place, n.Stations = alerts.AreaVillage, a.Centre, t.StationsOf(a)
+		} else if a.Kind == alerts.AreaStreet {
+			n.Name = t.StreetName(a)
+		}
+		out.Body.Areas[k] = n
+	}
 	return out, nil
 }

@@ -56,6 +56,7 @@ type County struct {
 	rules        atomic.Pointer[rulesVersion]
 	territory    atomic.Pointer[territoryVersion]
 	list         atomic.Pointer[listVersion]
+	tree         atomic.Pointer[tree]
 	ownRules     *rulesVersion // from the station's files
 	ownTerritory *territoryVersion
 	ownList      *listVersion
@@ -85,6 +86,7 @@ func New(cfg Config) (_ *County, err error) {
 	c.territory.Store(c.ownTerritory)
 	c.ownList = newListVersion(cfg.File, cfg.File.Listed(), alerts.ConfigVersion{})
 	c.list.Store(c.ownList)
+	c.tree.Store(&tree{c.ownTerritory.territory.WithStations(c.ownList.stations), c.ownTerritory.territory, c.ownList.stations})
 	cfg.Monitor.Warn(c.unplaced)
 	cfg.Monitor.Warn(c.warnings)
 	return c, nil

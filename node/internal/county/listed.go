@@ -197,7 +197,7 @@ func (c *County) nextList(text []byte) (*Proposal, error) {
 	if _, err := alerts.ParseStations(text); err != nil {
 		return nil, api.NewConfigError(err)
 	}
-	return &Proposal{Version: recorded.Version, Text: text, Stations: stations}, nil
+	return &Proposal{Version: recorded.Version, Text: text, Stations: stations, Territory: c.Territory().WithStations(c.withFirsts(stations))}, nil
 }
 
 // ListDifferences says what would change if a list were put in force now. It may leave out stations with a box, which stay.
@@ -238,17 +238,22 @@ func (c *County) completeList(stations []alerts.ListedStation) ([]alerts.ListedS
 
 // ListCanChange says why the county cannot record a list of stations yet; nil: it can.
 func (c *County) ListCanChange() error {
-	older := c.peer.StationsBelowFormat(alerts.FormatOffice)
-	var names []string
-	for _, s := range c.Stations() {
-		if slices.Contains(older, s.ID) {
-			names = append(names, s.Name)
-		}
-	}
-	if len(older) == 0 {
+	names := c.olderThan(alerts.FormatOffice)
+	if len(names) == 0 {
 		return nil
 	}
 	return alerts.Mistakef("未更改：%s还在用旧版程序，读不了村庄站点名单。请先请技术人员升级这些站点（已不用的则清退）；现有的村庄站点照常使用",
 		"nothing was changed: %s run an older program, which cannot read a recorded list of stations. Upgrade them first, or expel those that are gone for good; until then county.yaml stays in force",
 		alerts.SomeStations(names))
+}
+
+// olderThan returns the names of the stations that do not know a format.
+func (c *County) olderThan(format uint64) (names []string) {
+	older := c.peer.StationsBelowFormat(format)
+	for _, s := range c.Stations() {
+		if slices.Contains(older, s.ID) {
+			names = append(names, s.Name)
+		}
+	}
+	return names
 }

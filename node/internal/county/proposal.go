@@ -138,6 +138,11 @@ func (c *County) nextRules(text []byte) (*Proposal, error) {
 		return nil, &api.ConfigError{Detail: fmt.Sprintf("stations %v run an older program, which cannot read moves.confirmed and would keep the previous rules: leave it out, or upgrade them first", older),
 			Zh: c.olderCannotRead(older, "核实群众上报的权限")}
 	}
+	for _, round := range r.Rounds {
+		if err := c.MayName(c.Territory(), round.Grid); err != nil {
+			return nil, api.NewConfigError(err)
+		}
+	}
 	present, err := c.versionInForce(alerts.KindRulesSet, c.ownRules.rules.Version, r.Version)
 	if err != nil {
 		return nil, err
@@ -204,6 +209,9 @@ func (c *County) nextTerritory(text []byte, isPerson func(alerts.PersonID) bool)
 	if err != nil {
 		return nil, api.NewConfigError(err)
 	}
+	if err := c.MayName(t, slices.Collect(maps.Keys(areaNames(t)))...); err != nil {
+		return nil, api.NewConfigError(err)
+	}
 	made := t.Version
 	if set, recorded := c.peer.Directory().Config(alerts.KindTerritorySet); recorded && made == 0 && !t.Numbered {
 		made = set.Version
@@ -214,7 +222,7 @@ func (c *County) nextTerritory(text []byte, isPerson func(alerts.PersonID) bool)
 	}
 	t.Version = present + 1
 	next, err := t.GeoJSON()
-	return &Proposal{Version: t.Version, Text: next, Territory: t}, err
+	return &Proposal{Version: t.Version, Text: next, Territory: t.WithStations(c.tree.Load().listed)}, err
 }
 
 // territoryReference is what a new territory is checked against.

@@ -1,6 +1,8 @@
 package county
 
 import (
+	"slices"
+
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
@@ -56,7 +58,7 @@ func (c *County) Close() error {
 	return nil
 }
 
-// DirectoryChanged wakes run after a possible change of the directory. It never blocks.
+// DirectoryChanged wakes run after a possible change of the directory, or of the stations that have a box. It never blocks.
 func (c *County) DirectoryChanged() {
 	select {
 	case c.wake <- struct{}{}:
@@ -78,7 +80,34 @@ func (c *County) Load() bool {
 	defer c.loading.Unlock()
 	d := c.peer.Directory()
 	rules, territory, list := c.applyRules(d), c.applyTerritory(d), c.applyList(d)
-	return rules || territory || list
+	return c.applyTree() || rules || territory || list
+}
+
+// tree is the county's names, and what they were derived from.
+type tree struct {
+	*alerts.Territory
+	stored *alerts.Territory
+	listed []alerts.ListedStation
+}
+
+func (c *County) applyTree() (changed bool) {
+	now, stored, listed := c.tree.Load(), c.territory.Load().territory, c.withFirsts(c.Listed())
+	if now.stored == stored && slices.EqualFunc(now.listed, listed, alerts.ListedStation.Equal) {
+		return false
+	}
+	c.tree.Store(&tree{stored.WithStations(listed), stored, listed})
+	return true
+}
+
+// withFirsts says of each box that replaced another which one that was.
+func (c *County) withFirsts(listed []alerts.ListedStation) []alerts.ListedStation {
+	listed = slices.Clone(listed)
+	for k, s := range listed {
+		if first := c.firstInPlaceOf(s.ID); first != s.ID {
+			listed[k].First = first
+		}
+	}
+	return listed
 }
 
 func (c *County) applyTerritory(d *alerts.Directory) (changed bool) {
@@ -181,8 +210,9 @@ func (c *County) OwnText(which alerts.Kind) ([]byte, error) {
 // Rules returns the rules in force.
 func (c *County) Rules() *alerts.Rules { return c.rules.Load().rules }
 
-// Territory returns the areas and landmarks in force.
-func (c *County) Territory() *alerts.Territory { return c.territory.Load().territory }
+// Territory returns the landmarks and the tree of names in force: the areas, and the townships and villages of Listed. Whoever edits
+// a copy of it and proposes its GeoJSON stores only what the list of stations cannot say.
+func (c *County) Territory() *alerts.Territory { return c.tree.Load().Territory }
 
 // UnreadableRules reports whether the county has set rules that this program cannot read.
 func (c *County) UnreadableRules() bool { return c.rules.Load().fault != nil }

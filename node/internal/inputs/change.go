@@ -117,6 +117,7 @@ func (rc *Receiver) settle(t table, in *alerts.InputSet, s alerts.InputSettings)
 	}
 	if p := s.Place; p != nil && (p.Point != nil || p.Grid != "") {
 		at, err := rc.cfg.County.Locate(*p) // with its point, the place outlasts its grid
+		at = rc.cfg.County.Recordable(at)
 		if err != nil {
 			return err
 		}

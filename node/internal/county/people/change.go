@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -138,6 +139,9 @@ func (r *Registry) mayChangePeople(by alerts.Subject, h *HomeChange, passOver []
 	if err := r.mayChangeBells(h.Changes, passOver); err != nil {
 		return err
 	}
+	if err := r.mayLimitRoles(h.Changes); err != nil {
+		return api.NewRegisterError(err)
+	}
 	if r.keyring.Has(h.Home) || r.current.Load().registers[h.Home] != nil { // people can still leave a village that was removed
 		return nil
 	}
@@ -145,6 +149,19 @@ func (r *Registry) mayChangePeople(by alerts.Subject, h *HomeChange, passOver []
 		return &api.RegisterError{Detail: fmt.Sprintf("there is no station %s", h.Home), Zh: "没有这个村或站点，它可能刚被删除。请另选一个"}
 	}
 	return nil
+}
+
+// mayLimitRoles refuses a role for an area that some station does not know: there it would count wherever there is no border.
+func (r *Registry) mayLimitRoles(changes []api.PersonChange) error {
+	var areas []string
+	for _, c := range changes {
+		for _, g := range *cmp.Or(c.Grants, new([]alerts.Grant)) {
+			if !slices.ContainsFunc(r.Grants(c.ID), func(held alerts.Grant) bool { return held.Area == g.Area }) {
+				areas = append(areas, g.Area)
+			}
+		}
+	}
+	return r.county.MayName(r.county.Territory(), areas...)
 }
 
 // outdated reports whether a change was made on a version of a person, or of a list's register, that no longer holds. A request

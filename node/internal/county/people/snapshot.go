@@ -81,6 +81,7 @@ func (p *snapshot) fill(now time.Time, territory *alerts.Territory, rules *alert
 			p.all = append(p.all, one)
 		}
 	}
+	alerts.CoverVillages(p.all)
 }
 
 // gridsWithin returns, for each grid and village, itself and the grids in it.

@@ -6,6 +6,7 @@
 package places
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -86,7 +87,7 @@ func (f finder) Find(words string, near alerts.Place) (alerts.Place, bool) {
 		return near, true
 	}
 	found.at.Words = found.words
-	if a := t.AreaAt(*found.at.Point); a != nil && a.Kind == alerts.AreaGrid {
+	if a := t.AreaOf(found.at); t.Undivided(a) {
 		found.at.Grid = a.ID
 	}
 	return found.at, true
@@ -102,13 +103,7 @@ func (f finder) names() (out []name) {
 	}
 	for k := range t.Areas {
 		if a := &t.Areas[k]; a.Kind == alerts.AreaVillage || a.Kind == alerts.AreaGrid {
-			township := ""
-			for _, around := range t.Enclosing(a) {
-				if around.Kind == alerts.AreaTownship {
-					township = around.Name
-				}
-			}
-			add(a.Name, township, a.Centre, a.Radius, true)
+			add(a.Name, t.TownshipOf(a), a.Centre, cmp.Or(a.Radius, villageRadius), true)
 		}
 	}
 	for _, l := range t.NamedPlaces() {

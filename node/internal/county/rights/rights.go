@@ -35,7 +35,7 @@ func (c County) MayInvite(who alerts.Subject, p alerts.Person) bool {
 	case p.Home == who.Home && len(p.Grids) > 0:
 		return true
 	}
-	home := c.areaOf(p.Home)
+	home := c.Territory.AreaOfStation(p.Home, c.PlaceOf(p.Home))
 	if home == nil || may(who.In(home.ID)) { // a place in no known area is everybody's
 		return true
 	}
@@ -43,14 +43,6 @@ func (c County) MayInvite(who alerts.Subject, p alerts.Person) bool {
 	return p.Home == who.Home && home.Kind != alerts.AreaTownship && slices.ContainsFunc(c.Territory.Areas, func(a alerts.Area) bool {
 		return (a.Parent == home.Parent || a.Parent == home.ID) && a.Kind == alerts.AreaGrid && who.In(a.ID).Has(alerts.VillageCadre, alerts.GridLeader)
 	})
-}
-
-func (c County) areaOf(s alerts.StationID) *alerts.Area {
-	at := c.PlaceOf(s)
-	if at == nil {
-		return nil
-	}
-	return c.Territory.Area(c.Territory.AreaNear(*at))
 }
 
 // Stands reports whether a secret that somebody made for p at some time still counts: he could make it again now, on the same

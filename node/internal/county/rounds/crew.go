@@ -62,11 +62,11 @@ func (w *Crew) Turns(s Stop) (first, others []alerts.Person) {
 // ofVillage returns those whose home is the stop's village or who are responsible for a part of the stop. Without any, it returns
 // the people of an enterprise or post that stands there.
 func (w *Crew) ofVillage(s Stop) []alerts.Person {
-	out := slices.Clone(w.byArea[s.ID])
-	for _, home := range w.county.Homes(s) {
+	out := slices.Clone(w.byArea[s.Area.ID])
+	for _, home := range w.county.Territory.HomesOf(s.Place, w.county.Stations) {
 		out = joined(out, w.byHome[home]...)
 	}
-	for _, grid := range w.county.gridsOf(s.ID) {
+	for _, grid := range w.county.Territory.GridsIn(s.Area) {
 		out = joined(out, w.byArea[grid.ID]...)
 	}
 	area := w.county.Territory.Area(s.Place.Grid)

@@ -4,12 +4,10 @@
 package rounds
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"hivemesh/alerts"
-	"hivemesh/node/internal/county/villages"
 )
 
 // County is what rounds are planned from.
@@ -21,9 +19,9 @@ type County struct {
 
 // Stop is a village or grid that gets an incident of its own on each day of a round.
 type Stop struct {
-	ID    string // of its area, or of the station of a village that the territory lacks
+	Area  *alerts.Area
 	Name  string
-	Place alerts.Place // without a point, its position is not known and it gets no incident
+	Place alerts.Place // without a point, nothing in the county has a position, and it gets no incident
 }
 
 // Stops returns the places of a round as the county is now.
@@ -34,16 +32,12 @@ func (c County) Stops(r alerts.Round) (out []Stop) {
 		}
 		return out
 	}
-	for _, v := range villages.New(c.Territory, c.Stations).All {
-		if v.Township != r.Township {
+	for _, v := range c.Territory.Villages() {
+		if c.Territory.TownshipOf(v) != r.Township {
 			continue
 		}
-		if v.Area == nil {
-			out = append(out, Stop{string(v.Stations[0]), v.Name, alerts.Place{Point: v.Place, Words: v.Name}})
-			continue
-		}
-		areas := []*alerts.Area{v.Area}
-		if grids := c.gridsOf(v.Area.ID); r.PerGrid && len(grids) > 0 {
+		areas := []*alerts.Area{v}
+		if grids := c.Territory.GridsIn(v); r.PerGrid && len(grids) > 0 {
 			areas = grids
 		}
 		for _, a := range areas {
@@ -60,27 +54,16 @@ func (c County) Townships() (names []string) {
 			names = append(names, a.Name)
 		}
 	}
-	for _, s := range c.Stations {
-		if s.Kind == alerts.Village && s.Township != "" {
-			names = append(names, s.Township)
-		}
+	for _, v := range c.Territory.Villages() {
+		names = append(names, c.Territory.TownshipOf(v))
 	}
+	names = slices.DeleteFunc(names, func(name string) bool { return name == "" })
 	slices.Sort(names)
 	return slices.Compact(names)
 }
 
-func (c County) gridsOf(village string) (out []*alerts.Area) {
-	for k := range c.Territory.Areas {
-		if a := &c.Territory.Areas[k]; a.Parent == village && a.Kind == alerts.AreaGrid {
-			out = append(out, a)
-		}
-	}
-	return out
-}
-
-// stopAt returns the stop of an area. One that has only a name lies where its grids or its village do.
 func (c County) stopAt(a *alerts.Area) Stop {
-	s := Stop{a.ID, NameOf(c.Territory, a), alerts.Place{Grid: a.ID, Point: a.Centre, Radius: a.Radius}}
+	s := Stop{a, NameOf(c.Territory, a), c.Territory.Circle(a)}
 	if a.Kind == alerts.AreaVillage || a.Centre == nil {
 		s.Place.Words = s.Name // screens know only the grids on their map
 	}
@@ -88,13 +71,7 @@ func (c County) stopAt(a *alerts.Area) Stop {
 		s.Place.Grid, s.Place.Words = a.Parent, c.Territory.StreetName(a)
 	}
 	if a.Centre != nil {
-		return s
-	}
-	for _, near := range append(c.gridsOf(a.ID), cmp.Or(c.Territory.VillageAround(a), a)) {
-		if near.Centre != nil {
-			s.Place.Point, s.Place.Radius = near.Centre, near.Radius
-			break
-		}
+		s.Place.Radius = a.Radius // as older stations raise it
 	}
 	return s
 }
@@ -105,12 +82,4 @@ func NameOf(t *alerts.Territory, a *alerts.Area) string {
 		return village.Name + " " + a.Name
 	}
 	return a.Name
-}
-
-// Homes returns the stations of a stop's village.
-func (c County) Homes(s Stop) []alerts.StationID {
-	if s.Place.Grid == "" { // only the list has it, and it may lie within another's border
-		return []alerts.StationID{alerts.StationID(s.ID)}
-	}
-	return c.Territory.HomesOf(s.Place, c.Stations)
 }

@@ -292,10 +292,16 @@ func cutLast(s, sep string) (before, after string, found bool) {
 	return s[:k], s[k+len(sep):], true
 }
 
-// Locality returns the village and township an incident counts for: by the area of its place, or by the raising
-// station if the place is in no area. If villages are grids, the grid's name is the village.
-func (c *County) Locality(territory *alerts.Territory, i *alerts.Incident) (l alerts.Locality) {
-	for k, a := range territory.Enclosing(territory.AreaOf(i.Raised.Place)) {
+// Locality returns the village and township an incident counts for: by the area that was recorded with its place, or by its home
+// if that tells better. If villages are grids, the grid's name is the village. An incident on the grounds of a post keeps their name.
+func (c *County) Locality(t *alerts.Territory, i *alerts.Incident) (l alerts.Locality) {
+	home, _ := c.Place(i.Home())
+	var own *alerts.Area
+	if home.Kind == alerts.Village {
+		own = t.VillageAround(t.AreaOfStation(home.ID, nil))
+	}
+	in := recordedArea(t, i.Raised.Place, own)
+	for k, a := range t.Enclosing(in) {
 		if k == 0 {
 			l.Area = a.ID
 		}
@@ -304,13 +310,32 @@ func (c *County) Locality(territory *alerts.Territory, i *alerts.Incident) (l al
 			l.Grid, l.Village = a.ID, a.Name
 		case alerts.AreaVillage:
 			l.Village = a.Name
-		case alerts.AreaTownship:
-			l.Township = a.Name
 		}
 	}
-	if l.Township == "" {
-		s, _ := c.Place(i.Home())
-		l.Township = s.Township
+	l.Township = cmp.Or(t.TownshipOf(in), home.Township)
+	if l.Village == "" && own != nil && t.TownshipOf(own) == l.Township {
+		l.Village = own.Name
 	}
 	return l
+}
+
+// recordedArea is Territory.AreaOf without its guess at the nearest village, which changes whenever one is added or moved. own is the
+// village of the incident's home, or nil. If it began as a name, it keeps what was reported there before places named it.
+func recordedArea(t *alerts.Territory, p alerts.Place, own *alerts.Area) *alerts.Area {
+	id, coarse := p.Coarse()
+	in := t.Area(id)
+	if in == nil && p.Point != nil && (!coarse || id != "") {
+		in = t.AreaAt(*p.Point)
+	}
+	if own == nil || own.ListedAs() == "" {
+		return in
+	}
+	switch around := t.VillageAround(in); {
+	case around == own:
+		return in
+	case around == nil && (t.TownshipOf(in) == "" || t.TownshipOf(in) == t.TownshipOf(own)),
+		around != nil && (id == "" || own.Centre != nil && around.Contains(*own.Centre)):
+		return own
+	}
+	return in
 }

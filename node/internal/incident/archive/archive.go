@@ -20,7 +20,6 @@ import (
 	"hivemesh/node/history"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
-	"hivemesh/node/internal/county/villages"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/incident/view"
 )
@@ -164,19 +163,28 @@ func (a *Archive) tablesInForce() history.Tables {
 
 // Tables returns the tables for the index and its audit. Their version changes with their content.
 func Tables(c *config.County, r *alerts.Rules, territory *alerts.Territory) history.Tables {
+	territory = territory.WithStations(c.Listed()) // an auditor knows no box that is not listed
 	encoded, err := json.Marshal([]any{r, c.Stations, territory})
 	if err != nil { // cannot happen: plain data always encodes
 		panic("node: the county's tables do not encode: " + err.Error())
 	}
 	t := history.Tables{Version: fmt.Sprintf("%x", sha256.Sum256(encoded)), Rules: r}
-	all := villages.New(territory, c.Listed())
-	t.Namesakes = all.Namesakes()
-	t.Locality = func(i *alerts.Incident) alerts.Locality {
-		home, _ := c.Place(i.Home())
-		return all.Complete(c.Locality(territory, i), home.ID)
-	}
+	t.Namesakes = namesakes(territory)
+	t.Locality = func(i *alerts.Incident) alerts.Locality { return c.Locality(territory, i) }
 	for _, s := range c.Stations {
 		t.Stations = append(t.Stations, alerts.Placed{Station: s.ID, Township: s.Township})
 	}
 	return t
+}
+
+// namesakes returns the names that villages of several townships share.
+func namesakes(t *alerts.Territory) (names []string) {
+	townships := map[string]string{}
+	for _, v := range t.Villages() {
+		if other, seen := townships[v.Name]; seen && other != t.TownshipOf(v) {
+			names = append(names, v.Name)
+		}
+		townships[v.Name] = t.TownshipOf(v)
+	}
+	return names
 }

@@ -20,13 +20,17 @@ const (
 // Places returns a copy of b in which each place is its village, hiding the real one. The caller must detach the
 // texts. A place at station, which may be nil, stays: the event names its station anyway.
 func Places(t *alerts.Territory, b alerts.Body, station *alerts.Point) alerts.Body {
-	coarse := func(p alerts.Place) alerts.Place {
+	return MapPlaces(b, func(p alerts.Place) alerts.Place {
 		p.Grid, _ = p.Coarse() // it may be copied from an earlier event
 		if p.Point == nil || station != nil && *p.Point == *station {
 			return p
 		}
 		return inVillage(t, p)
-	}
+	})
+}
+
+// MapPlaces returns a copy of b with f of each of its places.
+func MapPlaces(b alerts.Body, f func(alerts.Place) alerts.Place) alerts.Body {
 	body := reflect.New(reflect.TypeOf(b).Elem())
 	body.Elem().Set(reflect.ValueOf(b).Elem())
 	for field, value := range body.Elem().Fields() {
@@ -35,10 +39,10 @@ func Places(t *alerts.Territory, b alerts.Body, station *alerts.Point) alerts.Bo
 		}
 		switch p := value.Addr().Interface().(type) {
 		case *alerts.Place:
-			*p = coarse(*p)
+			*p = f(*p)
 		case **alerts.Place:
 			if *p != nil {
-				*p = new(coarse(**p))
+				*p = new(f(**p))
 			}
 		}
 	}
@@ -84,7 +88,10 @@ func villageAround(t *alerts.Territory, a *alerts.Area) *alerts.Area {
 }
 
 func gridsOf(t *alerts.Territory, village *alerts.Area) []*alerts.Area {
-	return slices.DeleteFunc(t.Grids(), func(g *alerts.Area) bool { return village == nil || g.Parent != village.ID || g.Centre == nil })
+	if village == nil {
+		return nil
+	}
+	return slices.DeleteFunc(t.GridsIn(village), (*alerts.Area).Unbordered)
 }
 
 // circleOf returns the centre and radius of a village, which may be nil or known by its grids alone.

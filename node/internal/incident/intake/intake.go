@@ -162,9 +162,6 @@ func (in Intake) check(sender alerts.Subject, r Report) (alert, error) {
 	if rules.CompleteRaised(b, by); r.Card != nil {
 		b.Card = *r.Card
 	}
-	var there bool
-	if a.village, there = in.villageOf(*b, home); there {
-		b.Place = withVillage(b.Place, a.village.Name)
-	}
+	a.village = in.villageOf(*b, home)
 	return a, rules.May(withRightsToReport(by), alerts.Action(b.Kind()), nil)
 }

@@ -19,6 +19,9 @@ func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, r Report,
 	homeGrid := instead.Grid
 	if !hasInstead {
 		instead, hasInstead = in.countyPlace()
+		if own := territory.AreaOfStation(home.ID, nil); own != nil && home.Kind == alerts.Village {
+			instead.Grid, instead.Words = own.ID, home.Name
+		}
 	}
 	if onSite || !by.Dispatches() {
 		if hasInstead && given.Point != nil && !territory.Locates(*given.Point, given.Radius) {
@@ -27,13 +30,16 @@ func (in Intake) resolvePlace(by alerts.Subject, home api.StationInfo, r Report,
 		given.Radius = min(given.Radius, alerts.MaxReporterRadius)
 	}
 	// A code on a gate, or an alert in an outbox, may be older than the territory.
-	if a := territory.Area(given.Grid); given.Grid != "" && (a == nil || a.Centre == nil) && (onSite || dropped.Position || given.Point != nil) {
+	if a := territory.Area(given.Grid); given.Grid != "" && (a == nil || a.Centre == nil && !a.Unbordered()) && (onSite || dropped.Position || given.Point != nil) {
 		given.Grid, dropped.Position = "", given.Point == nil
 	}
 	// After the street, the words of an alarm may name a landmark, which is more exact than the grid.
 	byStreet := in.station.Rules().Categories[r.Category].AsksStreet() || !strings.Contains(given.Words, " ")
 	if onSite && byStreet && given.Point == nil && given.Grid == "" {
 		given.Grid = gridOfStreet(territory, given.Words, homeGrid)
+	}
+	if c := in.station.Rules().Categories[r.Category]; in.isSmall(r.Category, r.Silent, 0) && len(c.Rings) == 0 {
+		given = in.inOwnVillage(by, home, r, given)
 	}
 	if given.Point != nil || given.Grid != "" {
 		return in.station.Locate(given)
@@ -69,7 +75,7 @@ func StationPlace(t *alerts.Territory, st api.StationInfo) (alerts.Place, bool) 
 		return alerts.Place{}, false
 	}
 	at := alerts.Place{Point: st.Place, Words: st.Name}
-	if g := t.AreaAt(*st.Place); g != nil && g.Kind == alerts.AreaGrid {
+	if g := cmp.Or(t.AreaOfStation(st.ID, nil), t.AreaOf(at)); t.Undivided(g) && (g.Contains(*st.Place) || st.Kind == alerts.Village) {
 		at.Grid, at.Radius = g.ID, g.Radius
 	}
 	return at, true

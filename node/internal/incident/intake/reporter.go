@@ -49,7 +49,7 @@ func (in Intake) reportingStation(sender alerts.Subject, r Report) api.StationIn
 		return *r.Scanned
 	}
 	if r.Source == alerts.FromPatrol && sender.Home != "" {
-		if home := in.stationInfo(sender.Home); home.Kind == alerts.Village && home.Place != nil {
+		if home := in.stationInfo(sender.Home); home.Kind == alerts.Village {
 			return home
 		}
 	}

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
-	"unicode/utf8"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -19,68 +17,103 @@ func (in Intake) homes() []api.StationInfo {
 	return in.station.Stations()
 }
 
+// isSmall reports whether a report is a small matter, which its village is asked to settle.
+func (in Intake) isSmall(category string, silent bool, ring float64) bool {
+	c := in.station.Rules().Categories[category]
+	return len(c.Village) > 0 && !c.Sealed && !silent && ring == 0
+}
+
 // villageOf says whose small matter a report is; zero: nobody's, or it is no small matter. from is the reporting station.
-// there is false if the place may lie outside that village.
-func (in Intake) villageOf(b alerts.Raised, from api.StationInfo) (found alerts.VillageFound, there bool) {
-	c, territory := in.station.Rules().Categories[b.Category], in.station.Territory()
-	if len(c.Village) == 0 || c.Sealed || b.Silent || b.Ring > 0 {
-		return found, false
-	}
+func (in Intake) villageOf(b alerts.Raised, from api.StationInfo) (found alerts.VillageFound) {
 	// A report that gives no place has its station's. That names no grid, and at a post or an enterprise no village either.
-	unplaced := standsAt(from, b.Place)
-	if unplaced && from.Kind != alerts.Village {
-		return found, false
+	t, unplaced := in.station.Territory(), standsAt(from, b.Place)
+	if !in.isSmall(b.Category, b.Silent, b.Ring) || unplaced && from.Kind != alerts.Village {
+		return found
 	}
 	var listed []alerts.ListedStation
 	for _, st := range in.homes() {
 		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Township: st.Township, Place: st.Place})
 	}
-	grid := territory.AreaOf(b.Place)
-	village := territory.VillageAround(grid)
-	found.Homes = territory.HomesOf(b.Place, listed)
-	if village == nil {
-		found, there = in.withoutBorders(b.Place, found.Homes, from)
-		found.Liaison = found.Name != "" && in.hasLiaison(c, b.Place, found.Homes)
-		return found, there
+	grid := t.AreaOf(b.Place)
+	village := t.VillageAround(grid)
+	if found.Homes = t.HomesOf(b.Place, listed); village == nil && from.Kind == alerts.Village && len(found.Homes) == 0 {
+		found.Homes = []alerts.StationID{from.ID}
 	}
-	found.Liaison = in.hasLiaison(c, b.Place, found.Homes)
-	if street := territory.StreetOf(b.Place); street != nil {
-		grid = territory.Area(street.Parent)
-	} else if unplaced || len(found.Homes) > 0 && standsAt(in.stationInfo(found.Homes[0]), b.Place) {
+	if len(found.Homes) > 0 {
+		home := in.stationInfo(found.Homes[0])
+		found.Name, unplaced = home.Name, unplaced || standsAt(home, b.Place)
+	}
+	found.Liaison = (village != nil || found.Name != "") && in.hasLiaison(in.station.Rules().Categories[b.Category], b.Place, found.Homes)
+	if village == nil {
+		return found
+	}
+	if street := t.StreetOf(b.Place); street != nil {
+		grid = t.Area(street.Parent)
+	} else if unplaced && grid.Bordered() {
 		grid = village
 	}
-	found.Name = grid.Name
-	if grid != village {
+	if found.Name = grid.Name; grid != village {
 		found.Workers = in.workersOf(grid.ID)
 	}
-	return found, true
+	return found
 }
 
-// withoutBorders is villageOf for a place in no village of the territory. The reporter's own village is a better guess than the
-// nearest, unless he has chosen that one.
-func (in Intake) withoutBorders(at alerts.Place, nearest []alerts.StationID, from api.StationInfo) (_ alerts.VillageFound, there bool) {
-	if len(nearest) > 0 {
-		if st := in.stationInfo(nearest[0]); from.Kind != alerts.Village || st.ID == from.ID || standsAt(st, at) {
-			from, there = st, true
+// inOwnVillage returns the place of a small matter, with the village to which it belongs whatever the reporter's position says.
+//
+// A worker writes up her own village's matters wherever she stands, unless she names another. Anybody else's position counts if a
+// border holds it; otherwise the village that he names, or whose code he scanned, is a better guess than the nearest.
+func (in Intake) inOwnVillage(by alerts.Subject, home api.StationInfo, r Report, p alerts.Place) alerts.Place {
+	t := in.station.Territory()
+	var here *alerts.Area
+	if p.Point != nil {
+		here = t.VillageAround(t.AreaOf(alerts.Place{Point: p.Point}))
+	}
+	own := ownVillages(t, by)
+	works := len(own) > 0
+	village := t.VillageAround(t.Area(p.Grid))
+	if p.Grid == "" && p.Point != nil && r.FoundDuring == "" && (works || !t.IsVillage(here) || !here.Bordered()) {
+		if !works && home.Kind == alerts.Village {
+			own = []*alerts.Area{t.VillageAround(t.AreaOfStation(home.ID, nil))}
+		}
+		if village = t.VillageAround(villageNamed(t, p.Words, *p.Point)); !t.IsVillage(village) && len(own) > 0 && !slices.Contains(own, here) {
+			village = own[0]
+		}
+		if t.IsVillage(village) && village != here && (works || !village.Bordered()) {
+			p.Grid = village.ID
+		}
+	} else if p.Grid == "" && p.Point == nil && works && r.FoundDuring == "" && home.Kind != alerts.Village {
+		p.Grid = own[0].ID
+	}
+	if works && p.Point != nil && village != nil && village != here && village.Centre != nil &&
+		(t.IsVillage(here) || village.Centre.Distance(*p.Point) > village.Radius+fields) {
+		p.Point, p.Radius = nil, 0 // where she stands is not where it is
+	}
+	return p
+}
+
+// fields is how far outside her village, in metres, a worker may stand at one of its matters.
+const fields = 2_000
+
+// ownVillages returns the villages of somebody who works in them: that of her home, and those of her grids.
+func ownVillages(t *alerts.Territory, by alerts.Subject) (out []*alerts.Area) {
+	if by.Dispatches() || !by.Has(alerts.GridWorker, alerts.GridLeader, alerts.VillageCadre, alerts.Informant) {
+		return nil
+	}
+	for _, id := range by.Grids {
+		if v := t.VillageAround(t.Area(id)); t.IsVillage(v) {
+			out = append(out, v)
 		}
 	}
-	if from.Kind != alerts.Village {
-		return alerts.VillageFound{}, false
+	if v := t.VillageAround(t.AreaOfStation(by.Home, nil)); v != nil && slices.Contains(t.StationsOf(v), by.Home) {
+		if len(out) == 0 || slices.Contains(out, v) {
+			out = slices.Insert(out, 0, v)
+		}
 	}
-	return alerts.VillageFound{Name: from.Name, Homes: []alerts.StationID{from.ID}}, there
+	return out
 }
 
 func standsAt(st api.StationInfo, at alerts.Place) bool {
 	return st.Place != nil && at.Point != nil && *st.Place == *at.Point
-}
-
-// withVillage begins the words of a place with its village, if it has no grid by which screens could name that.
-func withVillage(at alerts.Place, name string) alerts.Place {
-	words := strings.TrimSpace(name + " " + at.Words)
-	if at.Grid == "" && !strings.Contains(at.Words, name) && utf8.RuneCountInString(words) <= alerts.MaxPlaceWords {
-		at.Words = words
-	}
-	return at
 }
 
 func (in Intake) workersOf(grid string) (out []alerts.PersonID) {
@@ -116,7 +149,6 @@ func (in Intake) Corrected(ctx context.Context, i *alerts.Incident, clientID str
 	if b.Place == nil {
 		from = in.stationInfo(i.Home())
 	}
-	found, _ := in.villageOf(now, from)
-	in.addVillage(ctx, i.ID, clientID, found, from.ID)
+	in.addVillage(ctx, i.ID, clientID, in.villageOf(now, from), from.ID)
 	in.addStreet(ctx, i.ID, clientID, i.RaisedBy, now)
 }

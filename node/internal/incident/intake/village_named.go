@@ -62,6 +62,6 @@ func placeInVillage(t *alerts.Territory, given, station alerts.Place) (alerts.Pl
 		return at, true
 	}
 	centre := *a.Centre
-	given.Point, given.Radius = &centre, min(a.Radius, alerts.MaxReporterRadius)
+	given.Point, given.Radius = &centre, min(t.Circle(a).Radius, alerts.MaxReporterRadius)
 	return given, true
 }

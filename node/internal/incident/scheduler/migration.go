@@ -62,7 +62,7 @@ func (s *Scheduler) transferMisplaced(cell alerts.CellID, open []*alerts.Inciden
 	if s.transferNaps[cell] == nil {
 		s.transferNaps[cell] = &naps{}
 	}
-	now, d, territory := time.Now(), s.records.Directory(), s.county.Territory()
+	now, d, territory := time.Now(), s.records.Directory(), s.county.Agreed()
 	awake, _ := s.transferNaps[cell].awake(open, now, d, territory)
 	slices.SortFunc(awake, func(a, b *alerts.Incident) int { return cmp.Compare(a.Log[0].Index, b.Log[0].Index) })
 	for _, i := range awake {

@@ -57,7 +57,7 @@ func (s *Scheduler) checkRound(p *roundsPass, round alerts.DueRound) {
 		}
 		name := "round|" + round.Name
 		if round.Township != "" {
-			name += "|" + stop.ID
+			name += "|" + cmp.Or(string(stop.Area.ListedAs()), stop.Area.ID) // as older stations name it
 		}
 		id := alerts.IncidentID(submit.DerivedID(name))
 		head, there := s.view.Header(id)
@@ -108,7 +108,7 @@ func (p *roundsPass) villageOf(round alerts.DueRound, stop rounds.Stop) *alerts.
 	found := &alerts.VillageFound{Name: stop.Name}
 	category := p.rules.Categories[round.Category]
 	if !category.Test {
-		found.Homes = p.Homes(stop)
+		found.Homes = p.Territory.HomesOf(stop.Place, p.Stations)
 	}
 	if len(category.Village) > 0 && !round.NamesWhoGoes() {
 		for _, worker := range p.gridWorkers().OfGrid(stop) {

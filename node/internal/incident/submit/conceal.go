@@ -61,6 +61,9 @@ func (d *Door) mergedReportOf(in alerts.IncidentID, party string) *alerts.Incide
 
 // coarseBody returns the body of e as the record may have it: in a sealed incident, with no place finer than the village.
 func (d *Door) coarseBody(e alerts.Event) alerts.Body {
+	if !alerts.InDirectory(e.Kind) {
+		e.Body = d.recordable(e.Body)
+	}
 	w, isWave := e.Body.(*alerts.WaveCalled)
 	centred := isWave && w.Around != nil
 	if alerts.InDirectory(e.Kind) || e.Actor == "" && !centred {
@@ -73,7 +76,15 @@ func (d *Door) coarseBody(e alerts.Event) alerts.Body {
 	case centred:
 		return conceal.Wave(*w, *i.Raised.Place.Point)
 	}
-	return conceal.Places(d.county.Territory(), e.Body, d.county.PlaceOf(e.Home()))
+	return conceal.Places(d.county.Agreed(), e.Body, d.county.PlaceOf(e.Home()))
+}
+
+// recordable returns b with places that every station knows.
+func (d *Door) recordable(b alerts.Body) alerts.Body {
+	if d.county.Understands(alerts.FormatNames) {
+		return b
+	}
+	return conceal.MapPlaces(b, d.county.Recordable)
 }
 
 // sealedWith returns the incident of e, nil if e raises it, and whether its place is for the police alone after e.

@@ -49,9 +49,9 @@ func (d *Door) raiseOnce(e alerts.Event, r alerts.Raised, who *alerts.Attachment
 // repeatsReport reports whether e, whose body is r, is the report that raised i, as far as the record can tell.
 func (d *Door) repeatsReport(e alerts.Event, r alerts.Raised, i *alerts.Incident) bool {
 	if _, coarse := i.AsRaised().Place.Coarse(); coarse {
-		r = *conceal.Places(d.county.Territory(), &r, nil).(*alerts.Raised)
+		r = *conceal.Places(d.county.Agreed(), d.recordable(&r), nil).(*alerts.Raised)
 	}
-	return i.RaisedBy == e.Actor && r.Same(i.AsRaised())
+	return i.RaisedBy == e.Actor && (r.Same(i.AsRaised()) || d.recordable(&r).(*alerts.Raised).Same(i.AsRaised()))
 }
 
 // duplicateOf returns the earlier event if err says that the same action was already accepted, here or at another

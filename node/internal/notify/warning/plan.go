@@ -11,7 +11,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county/people"
-	"hivemesh/node/internal/county/villages"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/notify/bell"
 )
@@ -31,9 +30,7 @@ type plan struct {
 	around    map[alerts.StationID]*village
 	people    map[alerts.PersonID]*person
 	townships map[string][]*person // by name
-
-	list   *villages.List
-	byList map[*villages.Village]*village
+	byArea    map[*alerts.Area]*village
 }
 
 type village struct {
@@ -63,22 +60,16 @@ func newPlan(b *bell.Bell, territory *alerts.Territory, listed []alerts.ListedSt
 	p := &plan{
 		territory: territory, listed: listed,
 		byID: map[string]*village{}, around: map[alerts.StationID]*village{}, people: map[alerts.PersonID]*person{},
-		townships: map[string][]*person{}, list: villages.New(territory, listed), byList: map[*villages.Village]*village{},
+		townships: map[string][]*person{}, byArea: map[*alerts.Area]*village{},
 	}
-	townshipAreas, townshipOf := map[string]string{}, map[alerts.StationID]string{}
-	for _, a := range territory.Areas {
-		if a.Kind == alerts.AreaTownship {
-			townshipAreas[a.Name] = a.ID
-		}
+	for _, v := range territory.Villages() {
+		p.addVillage(v)
 	}
-	for _, v := range p.list.All {
-		p.addVillage(v, townshipAreas[v.Township])
-	}
+	townshipOf := map[alerts.StationID]string{}
 	for _, s := range listed {
 		townshipOf[s.ID] = s.Township
-		p.around[s.ID] = p.byList[p.list.OfStation(s.ID)]
-		if p.around[s.ID] == nil {
-			p.around[s.ID] = p.byList[p.list.At(s.Place)]
+		if in := territory.AreaOfStation(s.ID, nil); s.Kind == alerts.Village || !in.Unbordered() { // no post is a village's by nearness alone
+			p.around[s.ID] = p.villageAround(in)
 		}
 	}
 	now := b.Now()
@@ -126,40 +117,40 @@ func grantsOf(b *bell.Bell, who alerts.Person, now time.Time) (out []alerts.Gran
 	return out
 }
 
-func (p *plan) addVillage(of *villages.Village, townshipArea string) {
-	v := &village{WarningVillage: api.WarningVillage{Name: of.Name, Township: of.Township, Place: of.Place}, stations: of.Stations}
-	var ids []string
-	switch {
-	case of.Area != nil:
-		ids, v.place = []string{idOf("area", of.Area.ID)}, alerts.Place{Grid: of.Area.ID}
-	case townshipArea != "":
-		v.place = alerts.Place{Grid: townshipArea}
-	default:
-		v.place = alerts.Place{Point: of.Place}
+func (p *plan) villageAround(a *alerts.Area) *village { return p.byArea[p.territory.VillageAround(a)] }
+
+func (p *plan) addVillage(of *alerts.Area) {
+	v := &village{
+		WarningVillage: api.WarningVillage{Name: of.Name, Township: p.territory.TownshipOf(of), Place: of.Centre},
+		place:          alerts.Place{Grid: of.ID}, stations: p.territory.StationsOf(of),
 	}
-	for _, s := range of.Stations {
+	ids := []string{idOf("area", of.ID)}
+	if first := of.ListedAs(); first != "" { // as older stations name it, with or without a border
+		ids = slices.Insert(ids, 0, idOf("station", string(first)))
+	}
+	for _, s := range v.stations {
 		ids = append(ids, idOf("station", string(s)), idOf("station", string(config.SuccessorOf(s))))
 	}
 	for _, id := range ids {
 		p.byID[id] = cmp.Or(p.byID[id], v)
 	}
 	v.ID = ids[0]
-	p.all, p.byList[of], p.byID[v.ID] = append(p.all, v), v, v
+	p.all, p.byArea[of], p.byID[v.ID] = append(p.all, v), v, v
 }
 
 // addToVillages makes a person responsible for the village of his role's area, else for those of his grids, else for his home.
 func (p *plan) addToVillages(who *person, area string, grids []string) {
-	found := []*villages.Village{p.list.OfArea(area)}
+	found := []*village{p.villageAround(p.territory.Area(area))}
 	if found[0] == nil && who.role == alerts.GridLeader {
 		for _, g := range grids {
-			found = append(found, p.list.OfArea(g))
+			found = append(found, p.villageAround(p.territory.Area(g)))
 		}
 	}
-	if !slices.ContainsFunc(found, func(v *villages.Village) bool { return v != nil }) {
-		found[0] = p.list.OfStation(who.home)
+	if own := p.around[who.home]; !slices.ContainsFunc(found, func(v *village) bool { return v != nil }) && own != nil && slices.Contains(own.stations, who.home) {
+		found[0] = own
 	}
-	for _, of := range found {
-		if v := p.byList[of]; v != nil && !has(v.people, who.id) {
+	for _, v := range found {
+		if v != nil && !has(v.people, who.id) {
 			v.people, p.people[who.id] = append(v.people, who), cmp.Or(p.people[who.id], who)
 		}
 	}

@@ -35,10 +35,8 @@ func (v *Views) MediatorsToAsk(by alerts.PersonID, i *alerts.Incident) (out []al
 
 // gridOf returns the grid in which a station stands; empty: none.
 func (v *Views) gridOf(st api.StationInfo) string {
-	if st.Place != nil {
-		if g := v.station.Territory().AreaAt(*st.Place); g != nil && g.Kind == alerts.AreaGrid {
-			return g.ID
-		}
+	if g := v.station.Territory().AreaOfStation(st.ID, st.Place); g != nil && g.Kind == alerts.AreaGrid {
+		return g.ID
 	}
 	return ""
 }

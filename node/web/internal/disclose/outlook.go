@@ -34,7 +34,6 @@ func (f *areaFinder) near(t *alerts.Territory, p alerts.Point) string {
 type Outlook struct {
 	views *Views
 	who   alerts.Subject
-	areas map[alerts.StationID]string
 }
 
 // OutlookOf returns the outlook of who.
@@ -53,37 +52,14 @@ func (o *Outlook) At(id alerts.StationID) alerts.Subject {
 	if o.who.Bounds == nil {
 		return o.who
 	}
-	o.placeStations()
-	area, known := o.areas[id]
-	if !known { // a village without a box
-		if at := o.views.station.PlaceOf(id); at != nil {
-			area = o.views.areas.near(o.views.station.Territory(), *at)
-		}
-		o.areas[id] = area
-	}
-	return o.who.In(area)
-}
-
-// placeStations finds the areas of all stations, once.
-func (o *Outlook) placeStations() {
-	if o.areas != nil {
-		return
-	}
-	o.areas = map[alerts.StationID]string{}
 	t := o.views.station.Territory()
-	for _, st := range o.views.station.Stations() {
-		if st.Place != nil {
-			o.areas[st.ID] = o.views.areas.near(t, *st.Place)
-		}
+	if a := t.AreaOfStation(id, nil); a != nil {
+		return o.who.In(a.ID)
 	}
-}
-
-// of returns the outlook of somebody else, which shares the work of placing the stations.
-func (o *Outlook) of(who alerts.Subject) *Outlook {
-	if who.Bounds != nil {
-		o.placeStations()
+	if at := o.views.station.PlaceOf(id); at != nil { // it was replaced or removed
+		return o.Near(*at)
 	}
-	return &Outlook{views: o.views, who: who, areas: o.areas}
+	return o.who.In("")
 }
 
 // Among returns the subject as he stands to the people of a station. At his own all his roles count: one post may

@@ -90,7 +90,7 @@ func (f *Field) SightOf(p api.Participant) *Sight {
 	who := f.subject(p.Person)
 	s, police := &Sight{field: f, viewer: p.Person}, IsPolice(who)
 	if p.OnDuty {
-		s.police = f.outlook.of(who)
+		s.police = f.outlook.views.OutlookOf(who)
 	}
 	for _, a := range f.alarms {
 		joined := slices.Contains(p.Alarms, a.ID)

@@ -2983,6 +2983,34 @@ export interface SimilarIncident {
    */
   unsure: number;
 }
+export interface AreasResponse {
+  areas: NamedArea[];
+  /**
+   * of the territory
+   */
+  version: number;
+}
+export interface NamedArea {
+  /**
+   * it has an outline, or a centre and a radius
+   */
+  border?: boolean;
+  id: string;
+  /**
+   * village also for one that the territory keeps as a grid
+   */
+  kind: 'county' | 'township' | 'village' | 'grid' | 'street';
+  /**
+   * a street's is without that of its village
+   */
+  name: string;
+  parent?: string;
+  place?: Point;
+  /**
+   * a village's entries in the list of stations, with or without a box
+   */
+  stations?: string[];
+}
 export interface AskReopenRequest {
   /**
    * client-generated id; a retry with the same id adds no second event
@@ -8300,6 +8328,10 @@ export interface Territory {
    * named places; hydrants, defibrillators and ponds without a name of their own are only counted
    */
   landmarks: Landmark[];
+  /**
+   * the other areas that a place can name: villages that are divided or have no position, and grids without a border
+   */
+  named?: Coded[];
   /**
    * how many hydrants (hydrant), ponds (pond) and defibrillators (aed) there are
    */
