@@ -49,6 +49,18 @@ type SetConfigRequest struct {
 	Confirm string `json:"confirm,omitempty" maxLength:"64" doc:"accepts what the change takes away: confirm of the answer that listed it"`
 }
 
+// ChangeAreaRequest is the body of POST /v1/areas.
+type ChangeAreaRequest struct {
+	ID      string          `json:"id,omitempty" maxLength:"64" doc:"client-generated id; a retry with the same id makes no second change"`
+	Version uint64          `json:"version" doc:"of the territory that was shown; if another is in force, the answer is 409"`
+	Area    string          `json:"area,omitempty" maxLength:"200" doc:"id of the grid or street to rename or remove; absent: a new one"`
+	Parent  string          `json:"parent,omitempty" maxLength:"200" doc:"id of the village or grid in which a new one lies"`
+	Kind    alerts.AreaKind `json:"kind,omitempty" enum:"grid,street" doc:"of a new one"`
+	Name    string          `json:"name,omitempty" maxLength:"200"`
+	Remove  bool            `json:"remove,omitempty"`
+	Accept  bool            `json:"accept,omitempty" doc:"accepts what the change takes away, which 409 takes_away lists"`
+}
+
 // CheckConfigRequest is the body of POST /v1/rules/check and POST /v1/territory/check.
 type CheckConfigRequest struct {
 	Text string `json:"text" minLength:"1" maxLength:"4194304"`

@@ -36,7 +36,7 @@ var loggedOperations = map[string]accessline.Kind{
 	"change-station": accessline.Settings, "pair-box": accessline.Settings, "retire-box": accessline.Settings, "add-input": accessline.Settings,
 	"change-input": accessline.Settings, "order-upgrade": accessline.Settings, "erase-texts": accessline.Settings,
 	"change-cell": accessline.Settings, "merge-cell": accessline.Settings, "place-station": accessline.Settings,
-	"confirm-time": accessline.Settings,
+	"confirm-time": accessline.Settings, "change-area": accessline.Settings,
 }
 
 // loggedRefusals get a line here only when they are forbidden. What they change is noted where it is written.

@@ -48,6 +48,7 @@ func (s *configServer) routes(r *router) {
 	r.compressed["GET /v1/rules"], r.compressed["GET /v1/grids"] = true, true // every page loads them before its first view
 	add(r, signedIn, get("/v1/areas", "list-areas", "Get the tree of townships, villages, grids and streets", "county"), s.areas)
 	r.compressed["GET /v1/areas"] = true
+	add(r, signedIn, post("/v1/areas", "change-area", "Add, rename or remove a grid or street without a border", 202, "county"), s.changeArea)
 	setTerritory := post("/v1/territory", "set-territory", "Replace the territory", 202, "county")
 	setTerritory.Description, setTerritory.MaxBodyBytes = setTerritoryDoc, maxConfigBody
 	add(r, signedIn, setTerritory, s.setTerritory)

@@ -173,6 +173,7 @@ func routeTable() map[string]routeRow {
 		"GET /v1/cells":                     same("", anybody),
 		"GET /v1/territory":                 same("", signed),
 		"GET /v1/areas":                     same("", signed),
+		"POST /v1/areas":                    same(`{"version":99}`, admins),
 		"GET /v1/mesh":                      same("", signed),
 		"POST /v1/rules":                    same(`{"text":"x"}`, admins),
 		"POST /v1/rules/check":              same(`{"text":"x"}`, admins),

@@ -2,9 +2,12 @@ package web
 
 import (
 	"context"
+	"net/http"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/county/rounds"
+	"hivemesh/node/internal/office/lists"
 	"hivemesh/node/internal/office/territoryfile"
 )
 
@@ -173,4 +176,36 @@ func (s *configServer) areas(context.Context, *call, *struct{}) (*areasOutput, e
 		out.Body.Areas[k] = n
 	}
 	return out, nil
+}
+
+type changeAreaInput struct {
+	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
+	Body   api.ChangeAreaRequest
+}
+
+func (s *configServer) changeArea(ctx context.Context, c *call, in *changeAreaInput) (*submittedOutput, error) {
+	if err := s.county.Rules().May(c.who.Subject, alerts.Action(alerts.KindTerritorySet), nil); err != nil {
+		return nil, err
+	}
+	t := s.county.Territory()
+	if in.Body.Version != t.Version {
+		return nil, &api.Refusal{Incident: alerts.DirectoryID, Code: alerts.Stale, Reason: "the territory has changed; read it again"}
+	}
+	text, err := lists.ChangeArea(t, isPersonOf(s.county), in.Body)
+	if err != nil {
+		return nil, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body")
+	}
+	set := &setConfigInput{in.Prefer, api.SetConfigRequest{ID: in.Body.ID, Text: string(text)}}
+	if in.Body.Accept {
+		lost, _ := s.configLosses(c, alerts.KindTerritorySet, set.Body.Text) // setTerritory meets the same error
+		set.Body.Confirm = lost.Confirm
+	}
+	return s.setTerritory(ctx, c, set)
+}
+
+func isPersonOf(county County) func(alerts.PersonID) bool {
+	return func(id alerts.PersonID) bool {
+		_, known := county.Person(id)
+		return known
+	}
 }

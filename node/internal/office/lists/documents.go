@@ -27,15 +27,20 @@ type document struct {
 	clientID string // may be empty
 }
 
+// territoryText writes an edited copy of the tree. A new version may not name people who were erased.
+func territoryText(t *alerts.Territory, isPerson func(alerts.PersonID) bool) ([]byte, error) {
+	for k := range t.Areas {
+		t.Areas[k].People = among(t.Areas[k].People, isPerson)
+	}
+	return t.GeoJSON()
+}
+
 // nextTerritory checks a copy of the territory in which a list has added or renamed areas. That must take nothing away.
 func nextTerritory(office Office, registry *people.Registry, by alerts.Subject, t *alerts.Territory) (document, error) {
-	for k := range t.Areas { // a new version may not name people who were erased
-		t.Areas[k].People = among(t.Areas[k].People, func(id alerts.PersonID) bool {
-			_, known := registry.Person(id)
-			return known
-		})
-	}
-	text, err := t.GeoJSON()
+	text, err := territoryText(t, func(id alerts.PersonID) bool {
+		_, known := registry.Person(id)
+		return known
+	})
 	if err != nil {
 		return document{}, err
 	}

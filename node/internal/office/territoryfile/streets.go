@@ -9,11 +9,14 @@ import (
 // A street of which only the name is known has no position of its own. A file of borders neither moves nor removes it, as long
 // as its grid stays.
 
-// NamedStreet returns such a street in an area that has a position.
+// NamedStreet returns such a street in an area. Within a border it is a circle, which older stations can read.
 func NamedStreet(id, name string, in *alerts.Area) alerts.Area {
 	const radius = 50 // metres; see alerts.Area.OnlyNamed
-	at, _ := inner(in)
-	return alerts.Area{ID: id, Name: name, Kind: alerts.AreaStreet, Parent: in.ID, Centre: &at, Radius: radius}
+	street := alerts.Area{ID: id, Name: name, Kind: alerts.AreaStreet, Parent: in.ID}
+	if at, _ := inner(in); in.Bordered() {
+		street.Centre, street.Radius = &at, radius
+	}
+	return street
 }
 
 // takeNamedStreets takes out those that the file does not have.

@@ -106,6 +106,7 @@ export const enAccess: Record<keyof typeof zhAccess, string> = {
   'access.what.end-device': 'End a device',
   'access.what.end-sessions': 'Sign all devices out',
   'access.what.set-rules': 'Change the rules',
+  'access.what.change-area': 'Change a grid or street',
   'access.what.set-territory': 'Change the territory',
   'access.what.undo-change': 'Undo a change',
   'access.what.change-station': 'Change villages and stations',

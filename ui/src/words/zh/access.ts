@@ -105,6 +105,7 @@ export const zhAccess = {
   'access.what.end-device': '停用设备',
   'access.what.end-sessions': '让所有设备退出',
   'access.what.set-rules': '修改规则',
+  'access.what.change-area': '修改网格或街巷',
   'access.what.set-territory': '修改辖区',
   'access.what.undo-change': '撤销一项更改',
   'access.what.change-station': '修改村和站点',
