@@ -67,7 +67,7 @@ func (t *Territory) Stored() *Territory {
 // A village's station belongs to the village that began in its entry, else to the one that it is named after, else to the one in
 // which it stands, unless that has a station already. Any other is a village of its own.
 func (t *Territory) WithStations(listed []ListedStation) *Territory {
-	tree := t.Stored()
+	tree := t.Stored().withoutUnlisted(listed)
 	tree.Areas = slices.Grow(tree.Areas, 2*len(listed)) // pointers stay valid while areas are added
 	tree.stations, tree.homes, tree.grounds = map[StationID]string{}, map[string][]ListedStation{}, map[string]bool{}
 	for k := range tree.Areas {
@@ -101,6 +101,20 @@ func (t *Territory) WithStations(listed []ListedStation) *Territory {
 		}
 	}
 	return tree
+}
+
+// withoutUnlisted leaves out the villages that began in an entry which is gone, with their grids and streets, unless they have a
+// border. So one change of the list removes a village, and taking it back restores all of it.
+func (t *Territory) withoutUnlisted(listed []ListedStation) *Territory {
+	has, out := map[string]bool{}, *t
+	for _, s := range listed {
+		has[s.villageID()] = s.Kind == Village
+	}
+	out.Areas = slices.DeleteFunc(slices.Clone(t.Areas), func(a Area) bool {
+		v := t.VillageAround(&a)
+		return v.Unbordered() && v.ListedAs() != "" && !has[v.ID] && t.Undivided(v)
+	})
+	return out.Indexed()
 }
 
 func (s ListedStation) villageID() string { return listedPrefix + string(cmp.Or(s.First, s.ID)) }

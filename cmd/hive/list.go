@@ -73,8 +73,8 @@ func (f listFlags) importList(ctx context.Context, to console, at *remote, job l
 		return alerts.Mistakef("%s：没有导入任何内容\n%s", "%s: nothing was changed\n%s", job.path, f.obstacles(p))
 	}
 	f.printPreview(to.out, job, p)
-	if n := len(p.NewStreets); n > 0 && !job.choices.AddStreets {
-		fmt.Fprintln(to.err, say("hive people import 加上 --add-streets 可以同时添加名单里的 %d 条新街巷", "hive people import --add-streets also adds the list's new streets (%d)", n))
+	if n := len(p.NewGrids) + len(p.NewStreets); n > 0 && !job.choices.AddStreets {
+		fmt.Fprintln(to.err, say("hive people import 加上 --add-streets 可以同时添加名单里的 %d 个新网格和街巷", "hive people import --add-streets also adds the list's new grids and streets (%d)", n))
 	}
 	if f.Check {
 		return nil

@@ -26,7 +26,7 @@ type peopleImportCmd struct {
 	passOverFlag `embed:""`
 	File         string `arg:"" type:"existingfile" help:"The list: a workbook (xlsx) or a CSV file."`
 	Home         string `help:"Home station or village for rows that do not name one." placeholder:"STATION"`
-	AddStreets   bool   `help:"Add the informants' streets that the territory does not have yet."`
+	AddStreets   bool   `aliases:"add-grids" help:"Add the grids and the informants' streets that the county does not have yet."`
 }
 
 func (peopleImportCmd) Help() string {

@@ -40,7 +40,7 @@ type ListChoices struct {
 	Accept    bool               `json:"accept,omitempty" doc:"the clerk accepts the losses of the preview"`
 	PassOver  []alerts.StationID `json:"pass_over,omitempty" doc:"stations with an older version that are gone for good and are not waited for"`
 
-	AddStreets bool `json:"add_streets,omitempty" doc:"add the preview's new_streets to the territory"`
+	AddStreets bool `json:"add_streets,omitempty" doc:"add the preview's new_grids and new_streets to the territory"`
 }
 
 // ListWord says what a value of a list stands for.
@@ -64,6 +64,7 @@ type ListPreview struct {
 	Meanings []ListQuestion            `json:"meanings" doc:"values whose meaning was chosen, remembered or assumed; each can be changed"`
 	Options  map[string][]alerts.Coded `json:"options" doc:"by column: everything that a value can stand for"`
 
+	NewGrids   []string `json:"new_grids,omitempty" doc:"grids of people that the territory lacks, each after the name of its village; add_streets adds them"`
 	NewStreets []string `json:"new_streets,omitempty" doc:"streets of informants that the territory lacks, each after the name of its grid; add_streets adds them"`
 }
 

@@ -197,7 +197,7 @@ func (c *County) nextList(text []byte) (*Proposal, error) {
 	if _, err := alerts.ParseStations(text); err != nil {
 		return nil, api.NewConfigError(err)
 	}
-	return &Proposal{Version: recorded.Version, Text: text, Stations: stations, Territory: c.Territory().WithStations(c.withFirsts(stations))}, nil
+	return &Proposal{Version: recorded.Version, Text: text, Stations: stations, Territory: c.Territory().WithStations(c.WithFirsts(stations))}, nil
 }
 
 // ListDifferences says what would change if a list were put in force now. It may leave out stations with a box, which stay.

@@ -91,7 +91,7 @@ type tree struct {
 }
 
 func (c *County) applyTree() (changed bool) {
-	now, stored, listed := c.tree.Load(), c.territory.Load().territory, c.withFirsts(c.Listed())
+	now, stored, listed := c.tree.Load(), c.territory.Load().territory, c.WithFirsts(c.Listed())
 	if now.stored == stored && slices.EqualFunc(now.listed, listed, alerts.ListedStation.Equal) {
 		return false
 	}
@@ -99,8 +99,8 @@ func (c *County) applyTree() (changed bool) {
 	return true
 }
 
-// withFirsts says of each box that replaced another which one that was.
-func (c *County) withFirsts(listed []alerts.ListedStation) []alerts.ListedStation {
+// WithFirsts says of each box that replaced another which one that was.
+func (c *County) WithFirsts(listed []alerts.ListedStation) []alerts.ListedStation {
 	listed = slices.Clone(listed)
 	for k, s := range listed {
 		if first := c.firstInPlaceOf(s.ID); first != s.ID {

@@ -75,7 +75,7 @@ func (o *Office) ConfigLosses(by alerts.Subject, which alerts.Kind, text []byte)
 	case alerts.KindRulesSet:
 		out.Losses = losses.OfRules(o.countyFor(by), next.Rules)
 	case alerts.KindStationsSet:
-		out.Losses = losses.OfStations(o.countyFor(by), o.county.Listed(), next.Stations)
+		out.Losses = losses.OfStations(o.countyFor(by), o.county.Listed(), next.Stations, next.Territory)
 	default:
 		out.Losses = losses.OfTerritory(o.countyFor(by), next.Territory)
 	}

@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"slices"
-	"strings"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
@@ -16,11 +15,14 @@ import (
 // naming finds the grids and streets of villages by name, and drafts those that the tree lacks.
 type naming struct {
 	tree     *alerts.Territory
+	mayName  mayName
 	existing map[nameIn][]*alerts.Area
 	drafts   map[nameIn]*alerts.Area
 }
 
-// nameIn is the same for all ways to write one grid or street of a village: 东村第二网格, 第二网格 and 2号网格.
+// mayName says why some station cannot take these areas of t yet; see county.County.MayName.
+type mayName func(t *alerts.Territory, ids ...string) error
+
 type nameIn struct {
 	village string
 	kind    alerts.AreaKind
@@ -28,15 +30,11 @@ type nameIn struct {
 }
 
 func keyIn(village *alerts.Area, kind alerts.AreaKind, name string) nameIn {
-	name = squeezed(name)
-	if of, number, ok := cutGridNumber(name); ok && (of == "" || villageStem(of) == villageStem(village.Name)) {
-		return nameIn{village.ID, kind, fmt.Sprintf("第%d网格", number)}
-	}
-	return nameIn{village.ID, kind, cmp.Or(strings.TrimPrefix(name, squeezed(villageName(village.Name))), name)}
+	return nameIn{village.ID, kind, territoryfile.NameIn(village, squeezed(name))}
 }
 
-func newNaming(t *alerts.Territory) *naming {
-	n := &naming{tree: t, existing: map[nameIn][]*alerts.Area{}, drafts: map[nameIn]*alerts.Area{}}
+func newNaming(t *alerts.Territory, may mayName) *naming {
+	n := &naming{t, may, map[nameIn][]*alerts.Area{}, map[nameIn]*alerts.Area{}}
 	for k := range t.Areas {
 		if a, village := &t.Areas[k], t.VillageAround(&t.Areas[k]); village != nil && village != a {
 			key := keyIn(village, a.Kind, a.Name)
@@ -74,8 +72,19 @@ func (n *naming) draft(in *alerts.Area, kind alerts.AreaKind, name string) (*ale
 	if kind == alerts.AreaStreet {
 		a = territoryfile.NamedStreet(a.ID, key.name, in)
 	}
+	if err := n.mayName(alerts.Territory{Areas: []alerts.Area{a}}.Indexed(), a.ID); err != nil {
+		return nil, err
+	}
 	n.drafts[key] = &a
 	return &a, nil
+}
+
+// gridName completes what offices write in a column of grids: 2 and 第二 are 第2网格.
+func gridName(cell string) string {
+	if village, number, ok := territoryfile.CutGridNumber(squeezed(cell) + "网格"); ok && village == "" {
+		return fmt.Sprintf("第%d网格", number)
+	}
+	return cell
 }
 
 // withDrafts returns a copy of t that has them. A village that was kept as a grid gives its own people to its first grids.
@@ -93,9 +102,10 @@ func withDrafts(t *alerts.Territory, drafts []*alerts.Area) *alerts.Territory {
 
 // ChangeArea returns the text of t with one grid or street added, renamed or removed. Its errors are alerts.Mistakes.
 func ChangeArea(t *alerts.Territory, isPerson func(alerts.PersonID) bool, c api.ChangeAreaRequest) ([]byte, error) {
-	n, next, old := newNaming(t), t.Indexed(), t.Area(c.Area)
+	n := newNaming(t, func(*alerts.Territory, ...string) error { return nil }) // the text is checked when it is proposed
+	next, old := t.Indexed(), t.Area(c.Area)
 	if c.Area != "" {
-		if old == nil || t.IsVillage(old) || !old.Unbordered() && !old.OnlyNamed() {
+		if old == nil || t.VillageAround(old) == old || !old.Unbordered() && !old.OnlyNamed() {
 			return nil, alerts.Mistakef("这里只能更改没有边界的网格和街巷。", "only a grid or street without a border can be changed here")
 		}
 		c.Parent, c.Kind = old.Parent, old.Kind

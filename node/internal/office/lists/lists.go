@@ -52,8 +52,8 @@ type Input struct {
 type Plan struct {
 	Rows  []api.ListRow // in the order of the file
 	Notes []alerts.Text
-	// NewStreets are as in api.ListPreview.
-	NewStreets []string
+	// NewGrids and NewStreets are as in api.ListPreview.
+	NewGrids, NewStreets []string
 	// Fingerprint differs whenever Apply would do something else, or would do it to something that has changed.
 	Fingerprint []byte
 	// Apply makes the changes of the added and changed rows, and calls done after each part of them. It is not called if there
@@ -199,7 +199,7 @@ func (k Kind) check(ctx context.Context, r *reader, by alerts.Subject, file []by
 		return nil, alerts.Mistakef("名单是空的：表头下面没有内容。", "the list is empty")
 	}
 	c.words.describe(p)
-	p.NewStreets = c.plan.NewStreets
+	p.NewGrids, p.NewStreets = c.plan.NewGrids, c.plan.NewStreets
 	p.Counts = sortAndCount(p.Rows)
 	if p.Counts.Wrong == 0 || choices.SkipWrong {
 		sum := sha256.Sum256(c.plan.Fingerprint)

@@ -92,10 +92,10 @@ func (p People) vocabulary() *vocabulary {
 	var homes []place
 	for _, s := range p.County.Listed() {
 		if p.County.CurrentHome(s.ID) == s.ID { // otherwise its successor is listed too
-			homes = append(homes, place{string(s.ID), s.Name, s.Township, s.Place})
+			homes = append(homes, place{string(s.ID), s.Name, s.Township})
 		}
 	}
-	return newVocabulary(p.County.Rules(), p.County.Territory(), homes)
+	return newVocabulary(p.County.Rules(), newNaming(p.County.Territory(), p.County.MayName), homes)
 }
 
 func (p People) plan(ctx context.Context, in *Input) (*Plan, error) {
@@ -116,11 +116,9 @@ func (p People) plan(ctx context.Context, in *Input) (*Plan, error) {
 		return nil, err
 	}
 	var territory document
-	if pl.addStreets && len(pl.newStreets) > 0 {
-		next := pl.territory.Indexed()
-		next.Areas = append(next.Areas, pl.newStreets...)
-		if territory, err = nextTerritory(p.Office, p.Registry, in.By, next); err != nil {
-			return nil, errStreets(err)
+	if pl.addAreas && len(pl.newAreas) > 0 {
+		if territory, err = nextTerritory(p.Office, p.Registry, in.By, withDrafts(pl.names.tree, pl.newAreas)); err != nil {
+			return nil, errAreas(err)
 		}
 	}
 	plan.Fingerprint, err = json.Marshal(changes)
@@ -130,18 +128,18 @@ func (p People) plan(ctx context.Context, in *Input) (*Plan, error) {
 			return err // before any village is imported
 		}
 		if _, err := record(ctx, p.Office, p.Door, in.By, territory); err != nil {
-			return errStreets(err)
+			return errAreas(err)
 		}
 		return p.apply(ctx, in, pl.homes, changes, done)
 	}
 	return plan, err
 }
 
-func errStreets(err error) error {
+func errAreas(err error) error {
 	if isStale(err) {
 		return api.ErrListChanged
 	}
-	return alerts.Mistakef("不能添加街巷：%s", "the streets cannot be added: %s", err)
+	return alerts.Mistakef("不能添加网格或街巷：%s", "the grids or streets cannot be added: %s", err)
 }
 
 // apply writes the registers. Each changes as a whole, and the same list again finds only the others left to do.

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -10,7 +11,8 @@ import (
 // maxGrants is how many roles a register takes for one person.
 const maxGrants = 32
 
-// wish is a role as a row gives it. A bound that the row does not give stays as it is.
+// wish is a role as a row gives it. A bound that the row does not give stays as it is. Without hasArea, Area is what a new
+// role gets in place of the whole county.
 type wish struct {
 	alerts.Grant
 	hasArea, hasFrom, hasUntil bool
@@ -67,6 +69,7 @@ func (pl *planner) changeGrants(held []alerts.Grant, wishes []wish, only bool) [
 	}
 	for n, w := range wishes {
 		for _, bounds := range pl.inheritedBounds(held, w.Role) {
+			bounds.Area = cmp.Or(bounds.Area, w.Area)
 			if g := w.over(bounds); !met[n] && !slices.ContainsFunc(out, func(c grantChange) bool { return c.now == g }) {
 				out = append(out, grantChange{now: g, wish: w})
 			}
@@ -137,6 +140,10 @@ func (pl *planner) planGrants(e *entry) error {
 			return alerts.Mistakef("截止日期 %s 早于开始日期 %s。", "it ends on %s, before it begins on %s", lastDay(g.Until), firstDay(g.From))
 		case pl.rules.CheckRole(g.Role) != nil:
 			return alerts.Mistakef("规则里已经没有角色“%s”，请先在“人员”里去掉它。", "the rules no longer have the role %s; take it from the person first", g.Role)
+		case g.Area != "" && !slices.ContainsFunc(held, func(h alerts.Grant) bool { return h.Area == g.Area }):
+			if err := pl.names.mayName(pl.names.tree, g.Area); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

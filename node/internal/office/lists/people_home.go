@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/office/territoryfile"
 	"hivemesh/node/sheet"
 )
 
@@ -100,7 +101,7 @@ func (pl *planner) impliedHome(e *entry) (text, township string, _ error) {
 	}
 	above, forAll := e.cell(colHome), pl.forAll[colHome]
 	switch {
-	case forAll == "" && names(gridEnding.ReplaceAllString(e.cell(colGrid), "")):
+	case forAll == "" && names(territoryfile.GridEnding.ReplaceAllString(e.cell(colGrid), "")):
 	case above != "":
 		text = above
 		e.note("村名空着，按上一行算作%s。", "the village is empty, and is taken from the row above: %s", text)

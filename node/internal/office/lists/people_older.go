@@ -43,10 +43,19 @@ func (o OlderCounty) vocabulary() (*vocabulary, error) {
 		rules.Roles[r.ID] = r.RoleRow
 	}
 	var homes []place
+	var listed []alerts.ListedStation
 	for _, s := range o.Stations.Stations {
-		homes = append(homes, place{string(s.ID), s.Name, s.Township, s.Place})
+		homes = append(homes, place{string(s.ID), s.Name, s.Township})
+		listed = append(listed, alerts.ListedStation{ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township})
 	}
-	return newVocabulary(rules, territory.Indexed(), homes), nil
+	stored := territory.Indexed()
+	may := func(t *alerts.Territory, ids ...string) error {
+		if a := t.Area(ids[0]); a != nil && stored.Area(a.ID) == nil {
+			return alerts.Mistakef("“%s”还没有边界，这个站点的程序较旧，不认识它。请先升级", "%s has no border, so this station's older program does not know it: upgrade that first", a.Name)
+		}
+		return nil
+	}
+	return newVocabulary(rules, newNaming(stored.WithStations(listed), may), homes), nil
 }
 
 // Table is PeopleTable.

@@ -27,9 +27,8 @@ type planner struct {
 
 	ownRolesFixed bool // the county forbids by to change his own roles
 
-	streets    *streets
-	addStreets bool
-	newStreets []alerts.Area // that the rows name, whether or not they are added
+	addAreas bool
+	newAreas []*alerts.Area // the grids and streets that the rows name, whether or not they are added
 
 	filledIn  map[string]bool // the bounds that some row gives
 	ofKnown   map[*known]*entry
@@ -43,7 +42,7 @@ func newPlanner(in *Input, v *vocabulary, all []*known, now time.Time) *planner 
 	pl := &planner{
 		vocabulary: v, register: newRegister(all), rows: in.Rows, forAll: in.Choices.ForAll, words: in.Words, by: in.By.Person, now: now,
 		filledIn: map[string]bool{}, ofKnown: map[*known]*entry{}, ofNew: map[nameAt][]*entry{}, newPhones: map[string]*entry{},
-		lifelines: map[string]bool{}, streets: newStreets(v), addStreets: in.Choices.AddStreets,
+		lifelines: map[string]bool{}, addAreas: in.Choices.AddStreets,
 	}
 	v.offer(in.Words)
 	return pl
@@ -82,7 +81,7 @@ func (pl *planner) plan(ctx context.Context) (*Plan, map[alerts.StationID][]api.
 	for k, e := range entries {
 		plan.Rows[k] = e.out
 	}
-	plan.NewStreets = pl.collectStreets(sound)
+	pl.collectAreas(sound, plan)
 	return plan, changes, nil
 }
 
@@ -185,9 +184,9 @@ func (pl *planner) merge(e *entry) (merged bool, _ error) {
 	case len(first.wishes) > maxGrants:
 		return false, alerts.Mistakef("一个人最多 %d 个角色。", "a person has at most %d roles", maxGrants)
 	}
-	had := len(first.wishes) + len(first.skills) + len(first.newStreets)
-	for _, s := range e.newStreets {
-		addOnce(&first.newStreets, s)
+	had := len(first.wishes) + len(first.skills) + len(first.newAreas)
+	for _, s := range e.newAreas {
+		addOnce(&first.newAreas, s)
 	}
 	for _, w := range e.wishes {
 		addOnce(&first.wishes, w)
@@ -195,7 +194,7 @@ func (pl *planner) merge(e *entry) (merged bool, _ error) {
 	for _, s := range e.skills {
 		addOnce(&first.skills, s)
 	}
-	if len(first.wishes)+len(first.skills)+len(first.newStreets) == had {
+	if len(first.wishes)+len(first.skills)+len(first.newAreas) == had {
 		return false, skip{why: alerts.Textf("和%s重复。如果是两个人，请填上各自的电话。", "repeats %s; two people need a telephone number each", first.at())}
 	}
 	first.onlyRoles, first.onlySkills = first.onlyRoles || e.onlyRoles, first.onlySkills || e.onlySkills

@@ -41,7 +41,7 @@ type entry struct {
 	township    string // of home
 	wishes      []wish
 	skills      []string
-	newStreets  []*alerts.Area
+	newAreas    []*alerts.Area
 	// Whether what the person has beyond the list is taken away.
 	onlyPhone, onlyRoles, onlySkills bool
 
@@ -179,7 +179,7 @@ func (pl *planner) findPlace(in *places, column, text, township, hint string) (s
 	case len(found) > 1:
 		return "", alerts.Mistakef("有 %d 个地方叫“%.40s”。请加一列“乡镇”，或者指定是哪一个。", "%d places are called %.40q; add a column for the township, or say which is meant", len(found), text)
 	case column == colArea:
-		return "", alerts.Mistakef("辖区里没有“%.40s”。请指定它是哪个区域，或者改写这一格；还没有边界的村，请先在“辖区”里上传。", "there is no area %.40q; say which is meant, correct the cell, or upload its outline first", q.Word)
+		return "", alerts.Mistakef("辖区里没有“%.40s”。请指定它是哪个区域，或者改写这一格，或者先在“村庄网格”里添加。", "there is no area %.40q; say which is meant, correct the cell, or add it first", q.Word)
 	}
 	return "", alerts.Mistakef("没有“%.40s”这个村或站点。请指定它是哪一个，或者先到“村庄站点”里添加。", "there is no station %.40q; say which is meant, or add the village first", q.Word)
 }
@@ -332,8 +332,8 @@ func (pl *planner) readBounds(e *entry) (all []wish, _ error) {
 	if len(areas) == 0 {
 		return []wish{w}, err
 	}
-	for _, id := range areas {
-		w.Area, w.hasArea = id, true
+	for _, area := range areas {
+		w.Area, w.hasArea = area.Area, area.hasArea
 		all = append(all, w)
 	}
 	return all, err

@@ -12,7 +12,7 @@ func (pl *planner) streetCell(e *entry) string {
 	if own != "" || other == "" {
 		return own
 	}
-	isStreet := func(name string) bool { return len(pl.streets.find(e.home, name)) > 0 }
+	isStreet := func(name string) bool { return len(pl.names.find(pl.homeArea(e), alerts.AreaStreet, name)) > 0 }
 	if slices.Contains(e.row.Filled, colTownship) || e.namesOwnTownship() || !slices.ContainsFunc(split(other), isStreet) {
 		return ""
 	}
@@ -53,40 +53,33 @@ func (pl *planner) wishStreets(e *entry) {
 
 // findStreet returns the id of a street that exists or will be added, or else "" and warns.
 func (pl *planner) findStreet(e *entry, name, area string) string {
-	found := pl.streets.find(e.home, name)
+	in := pl.homeArea(e)
+	found := pl.names.find(in, alerts.AreaStreet, name)
 	if len(found) == 1 {
-		return found[0]
+		return found[0].ID
 	}
 	if len(found) > 1 {
-		e.warn("%s有几条街都叫“%.40s”，这一格不起作用。请先在“街巷”里改名。", "%s has several streets called %.40q, so that cell is not used; rename them first", e.out.Where, name)
+		e.warn("%s有几条街都叫“%.40s”，这一格不起作用。请先在“村庄网格”里改名。", "%s has several streets called %.40q, so that cell is not used; rename them first", e.out.Where, name)
 		return ""
 	}
-	street, err := pl.streets.draft(e.home, name, area)
+	t := pl.names.tree
+	for _, own := range append(slices.Clip(e.newAreas), t.Area(area)) { // the row's grid, if that is in the village
+		if own != nil && own.ID == area && own.Kind == alerts.AreaGrid && t.VillageAround(own) == t.VillageAround(in) {
+			in = own
+		}
+	}
+	street, err := pl.names.draft(in, alerts.AreaStreet, name)
 	if err != nil {
 		e.warn("%s没有“%.40s”这条街，这一格不起作用。%s", "%s has no street %.40q, so that cell is not used; %s", e.out.Where, name, err)
 		return ""
 	}
-	addOnce(&e.newStreets, street)
-	if !pl.addStreets {
+	pl.offerArea(e, street)
+	if !pl.addAreas {
 		e.warn("%s没有“%.40s”这条街。不同时添加的话，这一格不起作用。", "%s has no street %.40q; unless it is added with the list, that cell is not used", e.out.Where, name)
 		return ""
 	}
 	e.note("在%s添加街巷“%s”。", "%s gets the new street %q", pl.areas.label(street.Parent), street.Name)
 	return street.ID
-}
-
-// collectStreets gathers the new streets of the rows that are imported, and returns their names, each after its grid.
-func (pl *planner) collectStreets(entries []*entry) (names []string) {
-	seen := map[*alerts.Area]bool{}
-	for _, e := range entries {
-		for _, street := range e.newStreets {
-			if !seen[street] {
-				seen[street] = true
-				pl.newStreets, names = append(pl.newStreets, *street), append(names, pl.areas.label(street.Parent)+" "+street.Name)
-			}
-		}
-	}
-	return names
 }
 
 func (v *vocabulary) isInformant(role alerts.Role) bool {

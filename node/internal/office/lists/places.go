@@ -8,13 +8,11 @@ import (
 	"strings"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/office/territoryfile"
 )
 
 // place is a station or an area.
-type place struct {
-	id, name, township string
-	at                 *alerts.Point // of a station; nil: unknown
-}
+type place struct{ id, name, township string }
 
 func (p place) coded() alerts.Coded {
 	name := p.name
@@ -40,10 +38,16 @@ var (
 // villageStem is the same for 辛屯, 辛屯村, 辛屯村站, 辛屯村委会 and 辛屯村民委员会; and for 辛屯村第二网格 and 辛屯2号网格.
 func villageStem(name string) string {
 	name = squeezed(name)
-	if village, number, ok := cutGridNumber(name); ok {
+	if village, number, ok := territoryfile.CutGridNumber(name); ok {
 		return fmt.Sprintf("%s第%d网格", withoutVillageEnding(village), number)
 	}
 	return withoutVillageEnding(name)
+}
+
+// onlyNumbered reports whether the name of a grid lacks its village.
+func onlyNumbered(name string) bool {
+	village, _, ok := territoryfile.CutGridNumber(squeezed(name))
+	return ok && village == ""
 }
 
 func withoutVillageEnding(name string) string {
@@ -91,46 +95,24 @@ func areasOf(t *alerts.Territory) *places {
 	var all []place
 	for k := range t.Areas {
 		a := &t.Areas[k]
-		p := place{id: a.ID, name: a.Name}
+		p := place{a.ID, a.Name, t.TownshipOf(a)}
 		switch village := t.VillageAround(a); {
 		case village == nil || village == a:
 		case a.Kind == alerts.AreaStreet:
-			p.name = village.Name + t.StreetName(a)
-		case onlyNumbered(a.Name):
-			p.name = village.Name + a.Name
-		}
-		for _, outer := range t.Enclosing(a) {
-			if outer.Kind == alerts.AreaTownship {
-				p.township = outer.Name
-			}
+			p.name = villageName(village.Name) + t.StreetName(a)
+		case onlyNumbered(a.Name), a.Unbordered() && !strings.HasPrefix(a.Name, villageStem(village.Name)):
+			p.name = villageName(village.Name) + a.Name
 		}
 		all = append(all, p)
 	}
 	x := newPlaces(all)
 	for k, a := range t.Areas {
-		if a.Kind == alerts.AreaGrid && a.Name != all[k].name { // it is found by its own name too
+		if a.Kind == alerts.AreaGrid && a.Bordered() && a.Name != all[k].name { // it is found by its own name too
 			stem := villageStem(a.Name)
 			x.byStem[stem] = append(x.byStem[stem], all[k])
 		}
 	}
 	return x
-}
-
-// villageCalled returns the one village of the territory that a station is named after, or nil. It holds the station, or lies
-// in its township.
-func villageCalled(t *alerts.Territory, areas *places, station place) *alerts.Area {
-	found := among(areas.byStem[villageStem(station.name)], func(p place) bool { return t.VillageAround(t.Area(p.id)) == t.Area(p.id) })
-	own := among(found, func(p place) bool { return station.at != nil && t.Area(p.id).Reaches(*station.at) })
-	if len(own) == 0 {
-		own = among(found, func(p place) bool { return townshipStem(p.township) == townshipStem(station.township) })
-	}
-	if len(own) > 1 {
-		own = among(own, func(p place) bool { return p.name == villageName(station.name) })
-	}
-	if len(own) != 1 {
-		return nil
-	}
-	return t.Area(own[0].id)
 }
 
 // name returns the name of a place, or its id if it is gone.

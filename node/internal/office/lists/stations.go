@@ -38,6 +38,8 @@ func stationColumns() []Column {
 		column(colPlace, "经纬度", "longitude and latitude", "经纬度 坐标 经纬度坐标 位置坐标"),
 		column(colDatum, "坐标来源", "datum", "坐标来源 坐标系"),
 		column(colID, "编号", "id", "编号 站点编号 代码 村代码 区划代码 行政区划代码 统计用区划代码"),
+		column(colGrid, "网格", "grid", "网格 网格名称 所辖网格 所属网格 网格划分"),
+		column(colStreet, "街巷", "street", "街巷 街巷名称 所辖街巷 胡同"),
 		stampColumn(),
 	}
 }
@@ -106,9 +108,13 @@ func (s Stations) ChangeStation(ctx context.Context, by alerts.Subject, c api.Ch
 	if len(lost.Losses) > 0 && c.Confirm != lost.Confirm {
 		return out, &api.UnconfirmedError{ConfigLosses: lost}
 	}
-	renamed := s.renaming(by, r)
-	out.Warnings = append(out.Warnings, renamed.warnings...)
-	out.Recorded, err = s.record(ctx, by, c.ID, text, renamed)
+	var territory document
+	if tree, renamed := r.renameAreas(s.County.Territory()); len(renamed) > 0 {
+		if territory, err = nextTerritory(s.Office, s.Registry, by, tree); err != nil {
+			out.Warnings = append(out.Warnings, keepsNames(err))
+		}
+	}
+	out.Recorded, err = s.record(ctx, by, c.ID, text, territory)
 	return out, err
 }
 

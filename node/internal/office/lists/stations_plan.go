@@ -23,10 +23,17 @@ type stationRow struct {
 	stamp string
 	// ifPlaced warns if the row gives its station another place. An export has a datum in every row, and most rows stay.
 	ifPlaced []alerts.Text
+
+	grids, streets []string
+	first          *stationRow // of a village with several rows; nil in that one
 }
 
 func (row *stationRow) note(zh, en string, args ...any) {
 	row.Notes = append(row.Notes, alerts.Textf(zh, en, args...))
+}
+
+func (row *stationRow) changes() bool {
+	return row.Outcome == api.RowAdded || row.Outcome == api.RowChanged
 }
 
 func (row *stationRow) refuse(err error) {
@@ -39,32 +46,28 @@ func (s Stations) plan(ctx context.Context, in *Input) (*Plan, error) {
 		return nil, err
 	}
 	plan, rows, err := r.plan(ctx, in)
-	if err != nil || slices.EqualFunc(r.before, r.next.Stations, alerts.ListedStation.Equal) {
-		return plan, err
-	}
-	text, lost, err := s.losses(in.By, r)
 	if err != nil {
 		return nil, err
 	}
+	var text []byte // nil: the list of stations stays
+	var lost api.ConfigLosses
+	if !slices.EqualFunc(r.before, r.next.Stations, alerts.ListedStation.Equal) {
+		if text, lost, err = s.losses(in.By, r); err != nil {
+			return nil, err
+		}
+	}
 	for _, l := range lost.Losses {
-		if k := slices.IndexFunc(rows, func(row stationRow) bool { return string(row.id) == l.ID }); k >= 0 {
-			rows[k].Losses = append(rows[k].Losses, alerts.Textf("%s（%d 人）", "%s (people: %d)", l.What, len(l.People)))
-		}
+		row := r.causeOf(l, rows)
+		row.Losses = append(row.Losses, alerts.Textf("%s（%d 人）", "%s (people: %d)", l.What, len(l.People)))
 	}
-	renamed := s.renaming(in.By, r)
-	plan.Notes = append(plan.Notes, renamed.warnings...)
-	changing := 0
-	for _, row := range rows {
-		if said, ok := renamed.areas[row.id]; ok {
-			row.Changes = append(row.Changes, said)
-		}
-		if row.Outcome == api.RowAdded || row.Outcome == api.RowChanged {
-			changing++
-		}
+	territory, err := s.planTerritory(in.By, r, plan, rows)
+	if err != nil {
+		return nil, err
 	}
-	plan.Fingerprint = slices.Concat(text, renamed.territory.text, []byte(lost.Confirm))
+	changing := len(among(rows, func(row stationRow) bool { return row.changes() }))
+	plan.Fingerprint = slices.Concat(text, territory.text, []byte(lost.Confirm))
 	plan.Apply = func(ctx context.Context, done func(Step)) error {
-		recorded, err := s.record(ctx, in.By, in.Choices.ID, text, renamed)
+		recorded, err := s.record(ctx, in.By, in.Choices.ID, text, territory)
 		if err != nil {
 			return err
 		}
@@ -73,6 +76,20 @@ func (s Stations) plan(ctx context.Context, in *Input) (*Plan, error) {
 		return nil
 	}
 	return plan, nil
+}
+
+// causeOf returns the row of the station that a loss is about, else one that leaves its township, else the first that changes anything.
+func (r *revision) causeOf(l api.Loss, rows []stationRow) *stationRow {
+	k := slices.IndexFunc(rows, func(row stationRow) bool { return string(row.id) == l.ID && l.ID != "" })
+	if k < 0 {
+		k = slices.IndexFunc(rows, func(row stationRow) bool {
+			return row.Outcome == api.RowChanged && r.before[row.match].Township != row.Where
+		})
+	}
+	if k < 0 {
+		k = slices.IndexFunc(rows, func(row stationRow) bool { return row.changes() })
+	}
+	return &rows[k]
 }
 
 // plan puts the rows of a list into the revision. A list never removes a station.
@@ -84,7 +101,7 @@ func (r *revision) plan(ctx context.Context, in *Input) (*Plan, []stationRow, er
 	in.Words.Offer(colKind, kinds)
 	plan, rows := &Plan{Rows: make([]api.ListRow, len(in.Rows))}, make([]stationRow, len(in.Rows))
 	above := &levels{byCode: map[string]string{}}
-	for k, cells := range in.Rows {
+	for k, cells := range withVillages(in.Rows) {
 		if err := ctx.Err(); err != nil {
 			return nil, nil, err
 		}
@@ -96,6 +113,7 @@ func (r *revision) plan(ctx context.Context, in *Input) (*Plan, []stationRow, er
 			rows[k].refuse(err)
 		}
 	}
+	groupByVillage(rows)
 	r.match(rows)
 	first, unplaced := map[string]*stationRow{}, 0
 	for k := range rows {
@@ -129,6 +147,7 @@ func (r *revision) read(in *Input, above *levels, cells sheet.Row, row *stationR
 		s.Township = r.township(cells.Sheet)
 	}
 	row.Name, row.Where = s.Name, s.Township
+	row.grids, row.streets = among(betweenAreas.Split(sheet.Narrow(cell(colGrid)), -1), func(name string) bool { return name != "" }), split(cell(colStreet))
 	if roundedCode.MatchString(string(s.ID)) {
 		digits, err := sheet.Digits(string(s.ID))
 		if err != nil {
@@ -287,6 +306,7 @@ func (r *revision) putRow(row *stationRow) bool {
 	switch {
 	case row.match < 0 && s.Place == nil:
 		row.Outcome, row.Changes = api.RowAdded, []alerts.Text{alerts.Textf("%s，还没有位置", "%s, without a place", s.Kind.Name())}
+		row.Warnings = append(row.Warnings, alerts.Textf("没有位置，报警时找不到这里的人。", "without a place, alarms cannot find its people"))
 	case row.match < 0:
 		row.Outcome, row.Changes = api.RowAdded, []alerts.Text{alerts.Textf("%s，位置 %.5f, %.5f", "%s at %.5f, %.5f", s.Kind.Name(), s.Place.Lon, s.Place.Lat)}
 	case was.Equal(s):

@@ -53,17 +53,17 @@ var politicalStatusUnused = alerts.Textf("党员、团员、群众等政治面�
 // vocabulary is what a list of people may name.
 type vocabulary struct {
 	rules         *alerts.Rules
-	territory     *alerts.Territory
+	names         *naming
 	homes, areas  *places
 	roles, skills map[string]string // ids by squeezed id and name, in lower case
 	titles        map[string]string
 }
 
-func newVocabulary(rules *alerts.Rules, territory *alerts.Territory, homes []place) *vocabulary {
+func newVocabulary(rules *alerts.Rules, names *naming, homes []place) *vocabulary {
 	v := &vocabulary{
-		rules: rules, territory: territory, homes: newPlaces(homes), roles: map[string]string{}, skills: map[string]string{}, titles: map[string]string{},
+		rules: rules, names: names, homes: newPlaces(homes), roles: map[string]string{}, skills: map[string]string{}, titles: map[string]string{},
 	}
-	v.areas = areasOf(territory)
+	v.areas = areasOf(names.tree)
 	for _, role := range slices.Backward(rules.KnownRoles()) { // a shipped role keeps its name
 		name := rules.RoleName(role)
 		for _, word := range append([]string{string(role), name.Zh, name.En}, otherRoleNames[role]...) {

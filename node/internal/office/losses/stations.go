@@ -45,9 +45,13 @@ func CheckHomes(c County, before, after []alerts.ListedStation) error {
 		alerts.SomeStations(villages), len(people), alerts.SomeStations(people))
 }
 
-// OfStations returns what the county loses if the list of villages and stations after replaces before. The list has
-// passed CheckHomes.
-func OfStations(c County, before, after []alerts.ListedStation) []api.Loss {
+// OfStations returns what the county loses if the list of villages and stations after replaces before, which makes next
+// its tree of names. The list has passed CheckHomes.
+func OfStations(c County, before, after []alerts.ListedStation, next *alerts.Territory) []api.Loss {
+	tree := compare(c, c.Rules, next)
+	tree.areas()
+	tree.rounds()
+	tree.orphans()
 	x := compare(c, c.Rules, c.Territory)
 	stays := make(map[alerts.StationID]alerts.ListedStation, len(after))
 	for _, s := range after {
@@ -86,5 +90,5 @@ func OfStations(c County, before, after []alerts.ListedStation) []api.Loss {
 			Do:   alerts.Textf("删错了，可在“审计记录”里退回一步", "a removal can be taken back in the history of changes"),
 		})
 	}
-	return x.list // no incident depends on the list
+	return append(x.list, tree.result()...)
 }

@@ -13,10 +13,7 @@ import (
 // OfTerritory returns what the county loses if next replaces its territory.
 func OfTerritory(c County, next *alerts.Territory) []api.Loss {
 	x := compare(c, c.Rules, next)
-	for k := range c.Territory.Areas {
-		x.area(&c.Territory.Areas[k])
-	}
-	x.bounds()
+	x.areas()
 	x.townships()
 	x.stations()
 	x.rounds()
@@ -30,6 +27,13 @@ func byID(t *alerts.Territory, id string) *alerts.Area {
 		return a
 	}
 	return nil
+}
+
+func (x *comparison) areas() {
+	for k := range x.Territory.Areas {
+		x.area(&x.Territory.Areas[k])
+	}
+	x.bounds()
 }
 
 func (x *comparison) area(old *alerts.Area) {
@@ -63,7 +67,7 @@ func (x *comparison) area(old *alerts.Area) {
 	l.People = x.people(func(p Person) bool {
 		return own(p) && !slices.Contains(kept, p.ID) || x.holds(p, func(g alerts.Grant) bool { return g.Area == old.ID })
 	})
-	if old.Centre != nil { // an area without a place is named by no incident
+	if old.Centre != nil || old.Unbordered() && !old.OnlyNamed() { // no incident names any other
 		x.removals = true
 		l.Incidents = x.incidents(func(i *alerts.Incident) bool {
 			grid, _ := i.Raised.Place.Coarse()
@@ -95,7 +99,11 @@ func (x *comparison) successor(old *alerts.Area) (found *alerts.Area) {
 // bounds adds the areas that stay, but no longer have all their grids: a village went to another township.
 func (x *comparison) bounds() {
 	left := map[string][]string{} // names of grids, by the id of the area that they leave
-	for _, g := range x.Territory.Grids() {
+	for k := range x.Territory.Areas {
+		g := &x.Territory.Areas[k]
+		if !x.Territory.Undivided(g) {
+			continue
+		}
 		now := x.territory.Enclosing(x.territory.AreaOf(alerts.Place{Grid: g.ID, Point: g.Centre}))
 		for _, over := range x.Territory.Enclosing(g)[1:] {
 			if len(now) > 0 && !slices.ContainsFunc(now, func(a *alerts.Area) bool { return a.ID == over.ID }) && byID(x.territory, over.ID) != nil {
@@ -170,7 +178,10 @@ func (x *comparison) stations() {
 
 // rounds adds those that can no longer be raised, because their grid or township is unknown.
 func (x *comparison) rounds() {
-	placed := func(t *alerts.Territory, grid string) bool { a := t.Area(grid); return a != nil && a.Centre != nil }
+	placed := func(t *alerts.Territory, grid string) bool {
+		a := t.Area(grid)
+		return a.Unbordered() || a != nil && a.Centre != nil
+	}
 	for _, round := range x.rules.Rounds {
 		if round.Township != "" {
 			x.townshipRound(round)

@@ -18,7 +18,7 @@ func grow(t *alerts.Territory, touched map[string]bool) (g growth) {
 		parents := byID(was.Areas)
 		for k := range was.Areas {
 			a, up := &was.Areas[k], parents[was.Areas[k].Parent]
-			if a.Kind != kind || a.Centre == nil || up == nil || up.Centre == nil {
+			if a.Kind != kind || !a.Bordered() || up == nil || !up.Bordered() {
 				continue
 			}
 			patches := outsideOf(a, up)

@@ -35,6 +35,7 @@ func (m *merger) merge(s *source, replace bool) {
 		m.next.Landmarks = withLandmarks(nearbyOnly(m.before.Landmarks), s.landmarks)
 	}
 	matches := m.matches(s.entries)
+	m.matchInVillages(s.entries, matches)
 	for k, e := range s.entries {
 		m.put(e, matches[k])
 	}
@@ -101,6 +102,9 @@ func (m *merger) matches(entries []entry) []int {
 	var circles []int
 	for k, a := range m.next.Areas {
 		ids[a.ID], called[matchName(&a)] = k, append(called[matchName(&a)], k)
+		if code := string(a.ListedAs()); code != "" && m.before.Area(code) == nil {
+			ids[code] = k
+		}
 		if m.isPostsCircle(&a) {
 			circles = append(circles, k)
 		}
@@ -112,8 +116,12 @@ func (m *merger) matches(entries []entry) []int {
 			pairs = append(pairs, pair{k, at, -1})
 		}
 		for _, at := range called[matchName(e)] {
-			if metres, near := nearness(e, &m.next.Areas[at]); (near || m.drawsStreet(e, &m.next.Areas[at])) && m.standsFor(&m.next.Areas[at], e.Kind) {
+			a := &m.next.Areas[at]
+			switch metres, near := nearness(e, a); {
+			case !a.Unbordered() && (near || m.drawsStreet(e, a)) && m.standsFor(a, e.Kind):
 				pairs = append(pairs, pair{k, at, metres})
+			case a.Unbordered() && m.drawsVillage(entries, e, a, len(called[matchName(e)])):
+				pairs = append(pairs, pair{k, at, metres + apart*float64(depth(e.Kind)-depth(a.Kind))}) // a village before its only grid
 			}
 		}
 		for _, at := range circles {
@@ -136,6 +144,9 @@ func (m *merger) matches(entries []entry) []int {
 func matchName(a *alerts.Area) string {
 	if a.Kind == alerts.AreaCounty {
 		return ""
+	}
+	if a.ListedAs() != "" {
+		return Station{Name: a.Name}.village()
 	}
 	return stem(a.Name, a.Kind)
 }
@@ -185,7 +196,10 @@ func (m *merger) update(a *alerts.Area, e entry) {
 	if e.Centre != nil {
 		a.Outline, a.Centre, a.Radius = e.Outline, e.Centre, e.Radius
 	}
-	if a.Kind = e.Kind; e.staffed {
+	if a.Kind != alerts.AreaVillage || a.ListedAs() == "" { // settleVillages decides for these
+		a.Kind = e.Kind
+	}
+	if e.staffed {
 		a.People = e.People
 	}
 }
@@ -216,10 +230,11 @@ func (m *merger) freeID(id string) string {
 	return free
 }
 
-// dropUntouched removes what the file does not have. The county and its townships stay as names, for its villages to lie in.
+// dropUntouched removes the borders that the file does not have. Names stay: the county and its townships, for its villages to lie
+// in, and whatever has no border or has such grids.
 func (m *merger) dropUntouched() {
 	m.next.Areas = slices.DeleteFunc(m.next.Areas, func(a alerts.Area) bool {
-		return !m.touched[a.ID] && depth(a.Kind) > depth(alerts.AreaTownship)
+		return !m.touched[a.ID] && depth(a.Kind) > depth(alerts.AreaTownship) && a.Bordered() && !slices.ContainsFunc(m.before.GridsIn(&a), (*alerts.Area).Unbordered)
 	})
 	for k := range m.next.Areas {
 		if a := &m.next.Areas[k]; !m.touched[a.ID] {
@@ -231,7 +246,7 @@ func (m *merger) dropUntouched() {
 // dropEmpty removes the townships that the file does not have, and in which nothing lies.
 func (m *merger) dropEmpty() {
 	parents := m.parents()
-	m.next.Areas = slices.DeleteFunc(m.next.Areas, func(a alerts.Area) bool { return !m.touched[a.ID] && !parents[a.ID] })
+	m.next.Areas = slices.DeleteFunc(m.next.Areas, func(a alerts.Area) bool { return !m.touched[a.ID] && !parents[a.ID] && !a.Unbordered() })
 }
 
 func (m *merger) parents() map[string]bool {

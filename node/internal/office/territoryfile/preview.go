@@ -196,7 +196,7 @@ func (p *preview) number(next *alerts.Territory, c County, exported *uint64) {
 
 // sayVanishing names what would be removed, and why if nobody asked for it.
 func (p *preview) sayVanishing(next *alerts.Territory, unasked bool) {
-	d := compare(p.before, next)
+	d := compare(p.before.Stored(), next)
 	if unasked && len(d.removed)+len(d.marksRemoved) > 0 {
 		p.warn("vanishing", "这个文件的格式和从本系统下载的辖区一样，所以被当作完整的辖区，会替换现有的全部区域",
 			"the file is in the format of an export, so it is taken as the whole territory and replaces every area")
@@ -215,7 +215,7 @@ func (p *preview) sayVanishing(next *alerts.Territory, unasked bool) {
 }
 
 func (p *preview) sayChanges(next *alerts.Territory, m *merger) {
-	p.Changes = append(p.Changes, Differences(p.before, next)...)
+	p.Changes = append(p.Changes, Differences(p.before.Stored(), next)...)
 	for k := range p.before.Areas {
 		if old := &p.before.Areas[k]; !m.own && m.isPostsCircle(old) {
 			if now := next.AreaAt(*old.Centre); now != nil && len(now.Outline) > 0 && depth(now.Kind) >= depth(alerts.AreaVillage) {

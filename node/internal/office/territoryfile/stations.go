@@ -62,7 +62,7 @@ func (p *preview) witnesses(next *alerts.Territory, touched map[string]bool) (ou
 	for k := range next.Areas {
 		if a := &next.Areas[k]; a.Kind == alerts.AreaVillage || a.Kind == alerts.AreaGrid {
 			called[matchName(a)] = append(called[matchName(a)], a)
-			if old := was[a.ID]; a.Kind == alerts.AreaGrid && drawn(a) && old != nil && old.Centre != nil && (len(old.Outline) > 0 || matchName(old) == matchName(a)) {
+			if old := was[a.ID]; a.Kind == alerts.AreaGrid && drawn(a) && old != nil && old.Bordered() && (len(old.Outline) > 0 || matchName(old) == matchName(a)) {
 				out = append(out, witness{station: -1, at: *old.Centre, own: []*alerts.Area{a}})
 			}
 		}
@@ -130,11 +130,11 @@ func (p *preview) checkStations(next *alerts.Territory, touched map[string]bool)
 	}
 }
 
-// villageStems returns the stems of the villages and of the areas in them.
+// villageStems returns the stems of the villages and of the areas in them that have a border.
 func villageStems(t *alerts.Territory) map[string]bool {
 	called := map[string]bool{}
 	for k := range t.Areas {
-		if a := &t.Areas[k]; depth(a.Kind) >= depth(alerts.AreaVillage) {
+		if a := &t.Areas[k]; a.Bordered() && depth(a.Kind) >= depth(alerts.AreaVillage) {
 			called[matchName(a)] = true
 		}
 	}
@@ -158,7 +158,6 @@ func (p *preview) sayVillagesWithoutArea(next *alerts.Territory) {
 		lacking = append(lacking, s.Name)
 	}
 	if len(lacking) > 0 {
-		p.note("还有 %d 个村不在辖区里，上报时选不到：%s。可以再上传它们的边界",
-			"villages that have no area yet, and cannot be chosen as the place of an alert (%d): %s", len(lacking), some(lacking))
+		p.note("还有 %d 个村没有边界：%s。可以以后再上传", "villages that have no border yet (%d): %s", len(lacking), some(lacking))
 	}
 }

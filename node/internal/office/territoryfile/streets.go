@@ -39,7 +39,7 @@ func (m *merger) putNamedStreets(streets []alerts.Area) {
 		if up == nil {
 			continue
 		}
-		if at, placed := inner(up); placed && !up.Reaches(*s.Centre) {
+		if at, placed := inner(up); placed && s.Bordered() && !up.Reaches(*s.Centre) {
 			s.Centre = &at
 		}
 		m.next.Areas = append(m.next.Areas, s)

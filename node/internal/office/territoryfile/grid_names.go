@@ -1,4 +1,4 @@
-package lists
+package territoryfile
 
 import (
 	"cmp"
@@ -6,19 +6,21 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"hivemesh/alerts"
 )
 
 const gridNumber = `第?([0-9]+|[一二三四五六七八九十]+)号?`
 
-// gridEnding is what follows the village in the name of a grid: 第二网格, 2号网格, 网格02, or just 网格.
-var gridEnding = regexp.MustCompile(`(?:` + gridNumber + `)?网格(?:` + gridNumber + `)?$`)
+// GridEnding is what follows the village in the name of a grid: 第二网格, 2号网格, 网格02, or just 网格.
+var GridEnding = regexp.MustCompile(`(?:` + gridNumber + `)?网格(?:` + gridNumber + `)?$`)
 
-// cutGridNumber splits the squeezed name of a grid into its village, which may be empty, and its number.
-func cutGridNumber(name string) (village string, number int, ok bool) {
+// CutGridNumber splits the squeezed name of a grid into its village, which may be empty, and its number.
+func CutGridNumber(name string) (village string, number int, ok bool) {
 	if !strings.Contains(name, "网格") {
 		return "", 0, false
 	}
-	m := gridEnding.FindStringSubmatch(name)
+	m := GridEnding.FindStringSubmatch(name)
 	if m == nil || (m[1] == "") == (m[2] == "") {
 		return "", 0, false
 	}
@@ -26,10 +28,12 @@ func cutGridNumber(name string) (village string, number int, ok bool) {
 	return strings.TrimSuffix(name, m[0]), number, number > 0
 }
 
-// onlyNumbered reports whether the name of a grid lacks its village.
-func onlyNumbered(name string) bool {
-	village, _, ok := cutGridNumber(squeezed(name))
-	return ok && village == ""
+// NameIn is the same for all ways to write one grid or street of a village: 东村第二网格, 第二网格 and 2号网格.
+func NameIn(village *alerts.Area, name string) string {
+	if of, number, ok := CutGridNumber(name); ok && (of == "" || stem(of, village.Kind) == matchName(village)) {
+		return "第" + strconv.Itoa(number) + "网格"
+	}
+	return cmp.Or(strings.TrimPrefix(name, without(village.Name, stationEndings)), name)
 }
 
 // numberOf reads digits, or a Chinese number below 100. Anything else is 0, such as the 一二 of 一二网格.
