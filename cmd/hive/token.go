@@ -124,7 +124,7 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 	if c.Station != "" && c.Name == "" && c.Replaces == "" {
 		id, err := stationNamed(all, c.Station)
 		if err != nil {
-			return alerts.Mistakef("%v\n如果是新的村庄站点：请先运行本站，并在 /admin 的“村庄站点”里添加它；或者写上 --name 和 --kind。",
+			return alerts.Mistakef("%v\n如果是新的村庄站点：请先运行本站，并在 /admin 的“村庄网格”里添加它；或者写上 --name 和 --kind。",
 				"%v\nfor a new one, run this station and add it with hive stations add, or give --name and --kind", err)
 		}
 		c.Station = string(id)
@@ -157,7 +157,7 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 		printNotified(to.err, notified)
 	}
 	if entry.Place == (alerts.Point{}) {
-		fmt.Fprintln(to.err, say("%s 还没有位置，在它那里报警会通知全县的人。请在 /admin 的“村庄站点”里标上位置和乡镇。",
+		fmt.Fprintln(to.err, say("%s 还没有位置，在它那里报警会通知全县的人。请在 /admin 的“村庄网格”里标上位置和乡镇。",
 			"%s has no place in the county's list: nobody knows where it stands, and its kiosk's alarms will call people from the whole county.\n"+
 				"Give it a place and township in /admin or with hive stations, before or after it joins.", who.Station))
 	}

@@ -168,7 +168,7 @@ func (s *rulesFormServer) placeOf(q api.HearingRequest) (alerts.Place, error) {
 	}
 	place, err := s.county.Locate(place)
 	if err != nil {
-		return place, alerts.Mistakef("不知道这个地点在哪里：请先在“村庄站点”里标出它的位置", "this place is unknown, or has no position: give it one first")
+		return place, alerts.Mistakef("不知道这个地点在哪里：请先在“村庄网格”里标出它的位置", "this place is unknown, or has no position: give it one first")
 	}
 	return place, nil
 }

@@ -7,6 +7,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county/rounds"
+	"hivemesh/node/internal/incident/intake"
 	"hivemesh/node/internal/office/lists"
 	"hivemesh/node/internal/office/territoryfile"
 )
@@ -38,6 +39,8 @@ type Grid struct {
 	Village  string       `json:"village,omitempty"`
 	Place    alerts.Point `json:"place"`
 	Radius   float64      `json:"radius"`
+
+	Borderless bool `json:"borderless,omitempty" doc:"a village of which only the position is known; its radius is a guess"`
 }
 
 // Street is a street of a village.
@@ -85,7 +88,7 @@ func territoryView(t *alerts.Territory) Territory {
 		a := &t.Areas[k]
 		switch village := t.VillageAround(a); {
 		case t.Undivided(a) && a.Centre != nil:
-			g := Grid{ID: a.ID, Name: a.Name, Township: t.TownshipOf(a), Place: *a.Centre, Radius: t.Circle(a).Radius}
+			g := Grid{ID: a.ID, Name: a.Name, Township: t.TownshipOf(a), Place: *a.Centre, Radius: t.Circle(a).Radius, Borderless: !a.Bordered()}
 			if village != a {
 				g.Village = village.Name
 			}
@@ -159,10 +162,11 @@ type areasOutput struct {
 	Body struct {
 		Version uint64      `json:"version" doc:"of the territory"`
 		Areas   []namedArea `json:"areas"`
+		Own     []string    `json:"own,omitempty" doc:"the villages in which the caller works; her small matters belong to the first"`
 	}
 }
 
-func (s *configServer) areas(context.Context, *call, *struct{}) (*areasOutput, error) {
+func (s *configServer) areas(_ context.Context, c *call, _ *struct{}) (*areasOutput, error) {
 	t, out := s.county.Territory(), &areasOutput{}
 	out.Body.Version, out.Body.Areas = t.Version, make([]namedArea, len(t.Areas))
 	for k := range t.Areas {
@@ -174,6 +178,9 @@ func (s *configServer) areas(context.Context, *call, *struct{}) (*areasOutput, e
 			n.Name = t.StreetName(a)
 		}
 		out.Body.Areas[k] = n
+	}
+	for _, village := range intake.OwnVillages(t, c.who.Subject) {
+		out.Body.Own = append(out.Body.Own, village.ID)
 	}
 	return out, nil
 }

@@ -54,7 +54,7 @@ inSmallCounty((seats) => {
     await particulars(desk);
     assert.equal(await nearby(desk).getByText('消火栓').count(), 0);
 
-    await admin.getByRole('button', { name: '辖区', exact: true }).click();
+    for (const name of ['村庄网格', '边界和地标']) await admin.getByRole('button', { name, exact: true }).click();
     await admin.getByLabel('选择边界文件或表格').setInputFiles({ name: '表1.csv', mimeType: 'text/csv', buffer: Buffer.from('安装位置,经度,纬度\n小卖部,116.5003,39.32\n中学门卫室,116.52,39.33\n') });
     await admin.getByText(/看不出文件里的是/).waitFor();
     await admin.getByLabel('文件里是什么').selectOption({ label: '全是除颤仪' });

@@ -300,7 +300,7 @@ test('a new round is saved once it has a place and a task', long, async () => {
   await button('定期任务').click();
   await button('新增定期任务').click();
   await page.getByText('有 2 处错误').waitFor();
-  await page.getByText('请先在“辖区”里上传它的边界').waitFor();
+  await page.getByText('找不到的村或网格，请先在“村庄网格”里添加').waitFor();
   await shot(page, 'rules-round');
   await page.getByLabel('地点', { exact: true }).selectOption({ index: 1 });
   await page.getByLabel('或整个乡镇的每个村').selectOption('韩村镇');

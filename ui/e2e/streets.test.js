@@ -18,15 +18,19 @@ inSmallCounty((seats) => {
     await admin.keyboard.press('Enter');
     const tab = (name) => admin.getByRole('navigation').getByRole('button', { name, exact: true }).click();
     const streets = async () => {
-      await tab('街巷');
-      await admin.getByLabel('村或网格').selectOption({ label: '辛屯村' });
+      await tab('村庄网格');
+      await admin.getByRole('button', { name: /^辛屯村/ }).click();
     };
+    const street = (name) => admin.getByRole('button', { name: new RegExp(`^${name}`) });
     await streets();
-    await admin.getByLabel(/^添加街巷/).fill('东街、西街\n东街');
-    await admin.getByText('这个村已经有“东街”了').waitFor();
-    await admin.getByLabel(/^添加街巷/).fill('东街、西街');
-    await admin.getByRole('button', { name: '保存街巷' }).click();
-    await admin.getByLabel('第 2 条街的名字').waitFor();
+    await admin.getByLabel('新的网格或街巷').fill('东街、西巷\n东街');
+    await admin.getByRole('button', { name: '添加街巷' }).click();
+    await admin.getByText('辛屯村已经有“东街”了').waitFor();
+    assert.equal(await admin.getByLabel('新的网格或街巷').inputValue(), '东街');
+    await street('西巷').click();
+    await admin.getByRole('dialog').getByLabel('名称').fill('西街');
+    await admin.getByRole('button', { name: '改名' }).click();
+    await street('西街').waitFor();
 
     await tab('导入名单');
     const list = '姓名,村,职务,街巷,范围,状态\n蒋文秀,辛屯,信息员,后街,,借调\n沈国栋,辛屯,辅警,,辛屯村,正常\n';
@@ -38,8 +42,7 @@ inSmallCounty((seats) => {
     await admin.getByRole('button', { name: '确认导入' }).click();
     await admin.getByText('导入完成：新增 2 条').waitFor();
     await streets();
-    await admin.getByLabel('第 3 条街的名字').waitFor();
-    await admin.getByRole('main').getByText('蒋文秀').waitFor();
+    await street('后街 蒋文秀').waitFor();
 
     await tab('人员');
     await admin.getByRole('button', { name: /^沈国栋/ }).click();
@@ -73,11 +76,11 @@ inSmallCounty((seats) => {
     await admin.getByRole('main').getByText('何春生').waitFor();
     await shot(admin, 'streets-admin');
     assert.deepEqual(await violations(admin), []);
-    await admin.getByRole('button', { name: '删除东街' }).click();
-    await admin.getByRole('button', { name: '保存街巷' }).click();
+    await street('东街').click();
+    await admin.getByRole('dialog').getByRole('button', { name: '删除' }).click();
     await admin.getByRole('dialog').getByText(/何春生/).waitFor();
     await admin.getByRole('dialog').getByRole('button', { name: '确定' }).click();
-    await admin.getByLabel('第 3 条街的名字').waitFor({ state: 'detached' });
+    await street('东街').waitFor({ state: 'detached' });
     await he.getByRole('button', { name: /您街上的事/ }).click();
     await he.getByRole('button', { name: '我来办' }).waitFor();
 
@@ -95,8 +98,8 @@ inSmallCounty((seats) => {
     });
     assert.equal(await kiosk.getByLabel(/^具体位置/).inputValue(), '西街');
     await shot(kiosk, 'streets-kiosk');
-    const [street, send] = [await kiosk.getByRole('button', { name: /西街/ }).boundingBox(), await kiosk.getByRole('button', { name: '确认上报' }).boundingBox()];
-    assert.ok(street.y + street.height <= send.y, 'the button covers the street');
+    const [named, send] = [await kiosk.getByRole('button', { name: /西街/ }).boundingBox(), await kiosk.getByRole('button', { name: '确认上报' }).boundingBox()];
+    assert.ok(named.y + named.height <= send.y, 'the button covers the street');
     const [raised] = await Promise.all([kiosk.waitForRequest((r) => r.url().endsWith('/v1/alerts')), press('确认上报')]);
     assert.deepEqual(raised.postDataJSON().answers, { about: 'lamp' });
   });

@@ -36,7 +36,7 @@ const upload = (...features) =>
 const button = (name) => page.getByRole('button', { name, exact: true });
 
 test('villages from 百度 are converted and added, after another admin was first', { timeout: 300_000 }, async () => {
-  await button('辖区').click();
+  await page.goto(new URL('#areas.tab', page.url()).href); // a link from before the tabs became one
   await page.getByText(/共 9 个村或网格，其中 0 个有边界/).waitFor();
   await upload(village('ÐÁÍÍ´å', '131023101201', 116.5, 39.32));
   await page.getByText(/乱码.*应当是“辛屯村”/).waitFor();

@@ -51,14 +51,15 @@ export class Township {
     const field = (label) => clerk.getByLabel(label).filter({ visible: true }).first();
     await beFirst(clerk, this.county.first);
 
-    await press('村庄站点');
+    await press('村庄网格');
     await press('从表格导入');
     await field('选择名单文件').setInputFiles(file('村.csv', villages));
     await field('坐标来源').selectOption('wgs84');
     await press('确认导入');
     await clerk.getByText('导入完成：新增 2 条').waitFor();
 
-    await press('辖区');
+    await press('返回村庄网格');
+    await press('边界和地标');
     await field(/选择边界文件/).setInputFiles(file('村界.geojson', JSON.stringify({ type: 'FeatureCollection', features })));
     await press('保留现有的，只添加文件里的');
     await press('保存辖区');

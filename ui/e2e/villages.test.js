@@ -34,11 +34,11 @@ test('villages exist before their boxes', async () => {
   page.on('pageerror', (e) => failures.push(String(e)));
   const click = (name) => page.getByRole('button', { name, exact: true }).click();
   const choose = async (name) => {
-    await page.getByRole('searchbox', { name: '查找村名或乡镇' }).fill(name);
+    await page.getByRole('searchbox', { name: '查找村、网格或街巷' }).fill(name);
     await page.getByRole('button', { name }).click();
   };
   await beFirst(page, county.first);
-  await click('村庄站点');
+  await click('村庄网格');
 
   await click('从表格导入');
   await page.getByLabel('选择名单文件').setInputFiles(villages());
@@ -46,8 +46,8 @@ test('villages exist before their boxes', async () => {
   await page.getByLabel('坐标来源').first().selectOption({ label: '高德或腾讯地图' });
   await click('确认导入');
   await page.getByText('导入完成：新增 400 条').waitFor();
-  await click('返回村庄站点');
-  await page.getByText('共 405 个，其中 1 个已装设备').waitFor();
+  await click('返回村庄网格');
+  await page.getByText('共 409 个村、0 个网格；1 个站点已装设备').waitFor();
   await shot(page, 'villages');
 
   await click('添加村庄');
@@ -71,14 +71,14 @@ test('villages exist before their boxes', async () => {
   await shot(page, 'phone');
   await click('删除');
   await click('确定');
-  await page.getByText('没有符合的村庄站点').waitFor();
+  await page.getByText('没有符合的村或站点').waitFor();
   assert.deepEqual(failures, []);
 });
 
 test('a mistyped village is pointed out, and an abandoned edit does not pass for saved', async () => {
   const click = (name) => page.getByRole('button', { name, exact: true }).click();
   const choose = async () => {
-    await page.getByRole('searchbox', { name: '查找村名或乡镇' }).fill('迷路村');
+    await page.getByRole('searchbox', { name: '查找村、网格或街巷' }).fill('迷路村');
     await page.getByRole('button', { name: '迷路村' }).click();
   };
   await page.setViewportSize({ width: 1280, height: 800 });
@@ -104,7 +104,7 @@ test('a mistyped village is pointed out, and an abandoned edit does not pass for
   await click('保存');
   await page.getByText('不是一个位置').waitFor();
   await page.reload();
-  await click('村庄站点');
+  await click('村庄网格');
   await choose();
   await page.getByText('未保存', { exact: true }).waitFor();
   await page.setViewportSize({ width: 390, height: 844 });

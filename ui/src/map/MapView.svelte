@@ -8,7 +8,7 @@
   import type { County } from '../lib/county/county.svelte';
   import { fromDatum, toDatum, type Datum } from '../lib/geo/datum';
   import { distance, pointOf } from '../lib/geo/geo';
-  import { unmapped } from '../lib/geo/unmapped';
+  import { bordered, unmapped } from '../lib/geo/unmapped';
   import { ringLabel, ringStartWords, sinceWords } from '../words/lastseen';
   import { distanceWords } from '../words/phrases';
   import { chosen, say } from '../words/words.svelte';
@@ -129,7 +129,7 @@
   /** Coordinates are WGS-84, drawn in the datum of the base map. */
   const datum = $derived<Datum>((base && info?.datum) ?? 'wgs84');
 
-  const whole = $derived<TerritoryLayer>({ grids: county.grids, stations: county.stations, unmapped: unmapped(county.planned, county.grids), datum });
+  const whole = $derived<TerritoryLayer>({ grids: bordered(county.grids), stations: county.stations, unmapped: unmapped(county.planned, bordered(county.grids)), datum });
   const territory = $derived(overlay?.ownVillages ? withoutVillages(whole) : whole);
   const callers = $derived(callersOf(county, drawn, clock.now));
   const people = $derived(colleaguesOf(county, names, focus).filter((p) => !callers.some((c) => c.person === p.position.person)));

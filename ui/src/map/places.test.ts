@@ -40,6 +40,11 @@ describe('a typed place', () => {
     expect(certain('韩村村', places, grids)).toBeUndefined();
   });
 
+  it('stands once if its box has the name of its village', () => {
+    const box = { name: '辛屯村', kind: 'village', township: '韩村镇', place: xintun } as StationInfo;
+    expect(namedPlaces(grids, [box]).filter((n) => n.name === '辛屯村')).toHaveLength(1);
+  });
+
   it('is not put into the grid beside it if it is a village without a border', () => {
     const places = namedPlaces(grids, [], [{ name: '鑫苑社区', township: '韩村镇', place: offset(xintun, 700, 0) }] as StationInfo[]);
     expect(matches('鑫苑', places, grids).map((n) => positionOf(n, grids).grid)).toEqual([undefined]);

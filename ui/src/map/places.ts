@@ -27,10 +27,11 @@ const aroundLandmark = 500;
 const maxMatches = 6;
 
 export function namedPlaces(grids: Grids, stations: StationInfo[], planned: StationInfo[] = []): Named[] {
+  const isListed = (s: StationInfo): boolean => s.kind === 'village' && grids.grids.some((g) => g.name === s.name && g.township === s.township);
   return [
     ...grids.grids.map((g) => ({ name: withVillage(g), place: g.place, village: g })),
     ...(grids.landmarks ?? []).map(({ name, place }) => ({ name, place })),
-    ...stations.flatMap(({ name, place, kind, township }) => (place ? [{ name, place, ...(kind === 'village' && !gridAt(place, grids, 0) ? { township } : {}) }] : [])),
+    ...stations.filter((s) => !isListed(s)).flatMap(({ name, place, kind, township }) => (place ? [{ name, place, ...(kind === 'village' && !gridAt(place, grids, 0) ? { township } : {}) }] : [])),
     ...unmapped(planned, grids),
   ];
 }

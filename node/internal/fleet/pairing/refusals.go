@@ -63,7 +63,7 @@ func timeDisputed() *refusal {
 
 func unknownStation() *refusal {
 	return refuse(http.StatusUnprocessableEntity, "unknown_station", "body.station", alerts.Textf(
-		"名单里没有这个村庄站点。请先在“村庄站点”里添加它；刚添加的，请过一会儿再试。",
+		"名单里没有这个村庄站点。请先在“村庄网格”里添加它；刚添加的，请过一会儿再试。",
 		"the county lists no such village or station; add it first, or try again in a moment if you just did"))
 }
 
@@ -80,7 +80,7 @@ func hasBox(name string, id alerts.StationID) *refusal {
 
 func unfit(name string, err error) *refusal {
 	return refuse(http.StatusUnprocessableEntity, "invalid", "body.station", alerts.Textf(
-		"%s的名称或编号写不进证书，请先在“村庄站点”里更正：%v", "the name or id of %s does not fit into a certificate; correct it first: %v", name, err))
+		"%s的名称或编号写不进证书，请先在“村庄网格”里更正：%v", "the name or id of %s does not fit into a certificate; correct it first: %v", name, err))
 }
 
 func noAuthority() *refusal {

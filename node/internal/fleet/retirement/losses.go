@@ -51,7 +51,7 @@ func (o *Office) lostAtPlace(b knownBox) []alerts.Text {
 	out := []alerts.Text{alerts.Textf("配上新设备之前，%s没有站点屏可用。人员名单和已上报的事都保留。",
 		"%s has no kiosk until a box is paired with it. Its people and the reports that the county has are kept.", b.name)}
 	if o.cfg.County.Entry(b.id).ID == "" {
-		out = append(out, alerts.Textf("它还没有存进“村庄站点”名单，会从本页消失。要再配对，请先在那里添加它。",
+		out = append(out, alerts.Textf("它还没有存进“村庄网格”名单，会从本页消失。要再配对，请先在那里添加它。",
 			"It is not saved in the list of villages and stations, and will vanish from this page. Add it there before you pair again."))
 	}
 	if b.member.Modem {

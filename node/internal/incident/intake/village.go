@@ -68,7 +68,7 @@ func (in Intake) inOwnVillage(by alerts.Subject, home api.StationInfo, r Report,
 	if p.Point != nil {
 		here = t.VillageAround(t.AreaOf(alerts.Place{Point: p.Point}))
 	}
-	own := ownVillages(t, by)
+	own := OwnVillages(t, by)
 	works := len(own) > 0
 	village := t.VillageAround(t.Area(p.Grid))
 	if p.Grid == "" && p.Point != nil && r.FoundDuring == "" && (works || !t.IsVillage(here) || !here.Bordered()) {
@@ -94,8 +94,8 @@ func (in Intake) inOwnVillage(by alerts.Subject, home api.StationInfo, r Report,
 // fields is how far outside her village, in metres, a worker may stand at one of its matters.
 const fields = 2_000
 
-// ownVillages returns the villages of somebody who works in them: that of her home, and those of her grids.
-func ownVillages(t *alerts.Territory, by alerts.Subject) (out []*alerts.Area) {
+// OwnVillages returns the villages of somebody who works in them: that of her home, and those of her grids.
+func OwnVillages(t *alerts.Territory, by alerts.Subject) (out []*alerts.Area) {
 	if by.Dispatches() || !by.Has(alerts.GridWorker, alerts.GridLeader, alerts.VillageCadre, alerts.Informant) {
 		return nil
 	}

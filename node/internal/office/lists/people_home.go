@@ -109,7 +109,7 @@ func (pl *planner) impliedHome(e *entry) (text, township string, _ error) {
 	case forAll != "":
 		return forAll, "", nil
 	case section != "": // it may be a village that is not listed yet, so the sheet's name does not hold
-		return "", "", alerts.Mistakef("没有填村，上方的小标题“%s”也不是已登记的村。请改正小标题或加一列“村”；村还没登记的，请先到“村庄站点”里添加。",
+		return "", "", alerts.Mistakef("没有填村，上方的小标题“%s”也不是已登记的村。请改正小标题或加一列“村”；村还没登记的，请先到“村庄网格”里添加。",
 			"the station is missing, and the heading %q names none; correct it, add a column for the village, or add the village first", section)
 	default:
 		whole, err := pl.sheetHome(e, township)

@@ -181,7 +181,7 @@ func (pl *planner) findPlace(in *places, column, text, township, hint string) (s
 	case column == colArea:
 		return "", alerts.Mistakef("辖区里没有“%.40s”。请指定它是哪个区域，或者改写这一格，或者先在“村庄网格”里添加。", "there is no area %.40q; say which is meant, correct the cell, or add it first", q.Word)
 	}
-	return "", alerts.Mistakef("没有“%.40s”这个村或站点。请指定它是哪一个，或者先到“村庄站点”里添加。", "there is no station %.40q; say which is meant, or add the village first", q.Word)
+	return "", alerts.Mistakef("没有“%.40s”这个村或站点。请指定它是哪一个，或者先到“村庄网格”里添加。", "there is no station %.40q; say which is meant, or add the village first", q.Word)
 }
 
 // readSkills leaves out what it does not know: under 特长 people also write that they sing.

@@ -55,7 +55,7 @@ func (lib *Library) checkPlace(set alerts.MapSet) error {
 	if nearest.from(set) <= elsewhere {
 		return nil
 	}
-	return alerts.Mistakef("没有一个站点在这张图的范围里：最近的%s离它也有 %.0f 公里。请换成本县的数据；如果是站点的位置错了，请先在“村庄站点”里改正",
+	return alerts.Mistakef("没有一个站点在这张图的范围里：最近的%s离它也有 %.0f 公里。请换成本县的数据；如果是站点的位置错了，请先在“村庄网格”里改正",
 		"no station lies within this map: the nearest, %s, is %.0f km from it. Use a map of this county, or correct the stations' places first", nearest.name, nearest.from(set)/1000)
 }
 

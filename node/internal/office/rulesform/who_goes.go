@@ -47,7 +47,7 @@ func (p Places) showWhoGoes(row *api.RuleRow, r *alerts.Rules, round alerts.Roun
 		}
 	}
 	warn(len(stops) == 0, say("找不到这个地点，或这个乡镇还没有村，任务不会发出。", "The place is unknown, or the township has no villages, so nothing is raised."))
-	warn(len(unplaced) > 0, alerts.Textf("还没有位置，不会发任务：%s。请在“村庄站点”里标出位置。",
+	warn(len(unplaced) > 0, alerts.Textf("还没有位置，不会发任务：%s。请在“村庄网格”里标出位置。",
 		"No position, so nothing is raised: %s. Mark the position in the list of villages.", listed(unplaced)))
 	warn(len(unstaffed) > 0, alerts.Textf("没有人会去，每次都要调度台派人：%s。请改选由谁去，或在“人员”里给这些村添人；派出所的辅警要把“范围”设为他包的村。",
 		"Nobody would go, so the desk must send somebody each time: %s. Choose other roles, or add people to these villages. An auxiliary officer of the post needs the village as his area.", listed(unstaffed)))

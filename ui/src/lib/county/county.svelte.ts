@@ -91,7 +91,7 @@ export class County {
   skills = $state<Coded[]>([]);
   moves = $state.raw<Move[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
-  readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, withVillage(g)])));
+  readonly #gridNames = $derived(Object.fromEntries([...this.grids.grids.map((g) => [g.id, withVillage(g)]), ...(this.grids.named ?? []).map((g) => [g.id, g.name.zh])]) as Record<string, string>);
   /** Whether rules and stations are there: then the page's first view waits for nothing more. */
   readonly known = $derived(this.categories.length > 0 && this.stations.length > 0);
   readonly people = new People();

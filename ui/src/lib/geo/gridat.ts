@@ -20,10 +20,10 @@ function inside(p: Point, rings: Grids['outlines'][number]['rings']): boolean {
 
 /** The grid that contains p, or else the nearest one on whose lands it lies. */
 export function gridAt(p: Point, { grids, outlines }: Grids, lands = landsAround): Grid | undefined {
-  const drawn = (outlines ?? []).filter((o) => o.kind === 'grid');
-  const outline = drawn.find((o) => inside(p, o.rings));
+  const drawn = outlines ?? [];
+  const around = drawn.filter((o) => inside(p, o.rings));
   const within = (radii: number, among: Grid[]): Grid | undefined => nearest(p, among.filter((g) => distance(p, g.place) <= radii * g.radius))?.thing;
-  return grids.find((g) => g.id === outline?.id) ?? within(1, grids.filter((g) => !drawn.some((o) => o.id === g.id))) ?? within(lands, grids);
+  return grids.find((g) => around.some((o) => o.id === g.id)) ?? within(1, grids.filter((g) => !drawn.some((o) => o.id === g.id))) ?? within(lands, grids);
 }
 
 /** A grid's name that begins with its village: every village has a 第一网格. People leave out a village's last character. */

@@ -16,3 +16,6 @@ export function unmapped(planned: StationInfo[], { grids }: Grids): Unmapped[] {
   for (const g of grids) named.set(g.village ?? g.name, [...(named.get(g.village ?? g.name) ?? []), g.place]);
   return planned.flatMap(({ name, township, place }) => (place && !named.get(name)?.some((p) => distance(p, place) <= sameVillage) ? [{ name, township, place }] : []));
 }
+
+/** The territory as maps draw it: a circle around a village without a border would pass for one. */
+export const bordered = (territory: Grids): Grids => ({ ...territory, grids: territory.grids.filter((g) => !g.borderless) });

@@ -10,7 +10,7 @@
   import { keepLists } from './lists/openlists';
   import OutcomeBar from './people/OutcomeBar.svelte';
   import OwnPhoneLine from './stations/OwnPhoneLine.svelte';
-  import { addressOf, type Part, partOf, parts, people } from './parts';
+  import { addressedPart, addressOf, type Part, partOf, parts, people } from './parts';
   import PersonSheet from './people/PersonSheet.svelte';
   import { byHome, Registry, rowWords } from './registry.svelte';
   import Rows from './Rows.svelte';
@@ -27,7 +27,7 @@
   let search = $state('');
   let station = $state('');
   let ready = $state(false);
-  let part = $state.raw(partOf(location.hash));
+  let part = $state.raw(addressedPart());
   let nav = $state<HTMLElement>();
   /** A return to the window fires two events. */
   let reloading = false;
@@ -79,7 +79,7 @@
   }
 </script>
 
-<svelte:window onfocus={reload} onhashchange={() => open(partOf(location.hash))} />
+<svelte:window onfocus={reload} onhashchange={() => open(addressedPart())} />
 <svelte:document onvisibilitychange={reload} />
 
 <div class="admin" class:open={chosenID !== undefined}>

@@ -18,7 +18,7 @@ let page: ReturnType<typeof mount>;
 async function get(path: string): Promise<unknown> {
   const id = new URLSearchParams(path.split('?')[1]).get('id');
   const found = structuredClone(people.filter((p) => !id || p.id === id));
-  return { people: found, homes: [{ home: 'a', people: people.length }], stations: [{ id: 'a', name: '东村' }], categories: [], skills: [], outlines: [], grids: [], offers: [] };
+  return { people: found, homes: [{ home: 'a', people: people.length }], stations: [{ id: 'a', name: '东村' }], categories: [], skills: [], areas: [], offers: [] };
 }
 const post = async (): Promise<unknown> => ({ link: 'https://a.example/enrol#secret', digits: '1234 5678', until: '2030-01-01T00:00:00Z' });
 

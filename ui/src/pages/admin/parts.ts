@@ -20,8 +20,6 @@ export const parts: Part[] = [
   { tab: 'health.tab', title: 'health.title', load: () => import('./stations/StationsPart.svelte') },
   { tab: 'slips.tab', title: 'slips.title', load: () => import('./slips/SlipsPart.svelte') },
   { tab: 'rules.tab', title: 'rules.title', load: () => import('./rules/RulesPart.svelte') },
-  { tab: 'areas.tab', title: 'areas.title', load: () => import('./territory/TerritoryPart.svelte') },
-  { tab: 'streets.tab', title: 'streets.title', load: () => import('./streets/StreetsPart.svelte') },
   { tab: 'basemap.map', title: 'basemap.has', load: () => import('./basemap/MapPart.svelte') },
   { tab: 'speaker.tab', title: 'speaker.title', load: () => import('./speaker/SpeakerPart.svelte') },
   { tab: 'inputs.tab', title: 'inputs.title', load: () => import('./inputs/InputsPart.svelte') },
@@ -34,3 +32,12 @@ export const addressOf = (p: Part): string => `#${p.tab}`;
 
 /** What follows a slash in the fragment is for the tab itself to read. */
 export const partOf = (fragment: string): Part => parts.find((p) => addressOf(p) === fragment.split('/')[0]) ?? people;
+
+/** Where the links to earlier tabs lead. */
+const moved: Record<string, string> = { '#areas.tab': '#villages.tab/borders', '#streets.tab': '#villages.tab' };
+
+/** The tab that the page's address names. An earlier address is replaced. */
+export function addressedPart(): Part {
+  if (moved[location.hash]) history.replaceState(null, '', moved[location.hash]);
+  return partOf(location.hash);
+}

@@ -1,13 +1,13 @@
 import { untrack } from 'svelte';
-import type { Category, Coded, Grant, Grids, HomeCount, Invitation, Kept, Member, MemberDetail, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted, Unrung, UnrungRequest, UnrungResponse } from '../../lib/api/api';
+import type { Category, Coded, Grant, HomeCount, Invitation, Kept, Member, MemberDetail, NamedArea, NamesResponse, RegisterResponse, RoleOfCounty, StationInfo, Submitted, Unrung, UnrungRequest, UnrungResponse } from '../../lib/api/api';
 import { Problem, type Client } from '../../lib/api/client';
-import { withVillage } from '../../lib/geo/gridat';
 import { newID } from '../../lib/browser/ids';
 import { markAmong, nameKey } from '../../words/people';
 import { learnRoles, roleWords } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
 import type { FactorProof } from '../../lib/session/secondfactor.svelte';
 import { touchKey } from '../../lib/session/securitykey';
+import { branches } from './tree';
 
 /** The fields of the person form. */
 export interface Draft {
@@ -48,8 +48,10 @@ export class Registry {
   stations = $state.raw<StationInfo[]>([]);
   categories = $state.raw<Category[]>([]);
   skills = $state.raw<Coded[]>([]);
-  areas = $state.raw<{ id: string; name: string }[]>([]);
-  territory = $state.raw<Grids>();
+  #tree = $state.raw<{ version: number; areas: NamedArea[] }>({ version: 0, areas: [] });
+  /** The county's townships, villages, grids and streets, and the version of the territory that has them. */
+  readonly areas = $derived(branches(this.#tree.areas));
+  readonly version = $derived(this.#tree.version);
   outcome = $state.raw<Outcome>({ state: 'none' });
   /** Why the last refresh failed. */
   trouble = $state.raw<unknown>();
@@ -67,22 +69,20 @@ export class Registry {
 
   async load(): Promise<void> {
     const { client } = this;
-    const [stations, rules, territory] = await Promise.all([
+    const [stations, rules] = await Promise.all([
       client.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations'),
       client.get<{ categories: Category[]; skills: Coded[]; roles?: RoleOfCounty[] }>('/v1/rules'),
-      client.get<Grids>('/v1/grids'),
+      this.loadTree(),
       this.#loadPeople(),
     ]);
     this.stations = [...stations.stations, ...(stations.planned ?? [])];
     this.categories = rules.categories;
     this.skills = rules.skills;
     learnRoles(rules.roles);
-    const outlines = territory.outlines.filter((o) => o.kind === 'township' || o.kind === 'village');
-    const townships = (territory.townships ?? []).map(({ id, name }) => ({ id, name: name.zh }));
-    const grids = territory.grids.map((g) => ({ id: g.id, name: withVillage(g) }));
-    const areas = new Map<string, { id: string; name: string }>();
-    for (const { id, name } of [...townships, ...outlines, ...grids]) if (!areas.has(id)) areas.set(id, { id, name });
-    [this.areas, this.territory] = [[...areas.values()], territory];
+  }
+
+  async loadTree(): Promise<void> {
+    this.#tree = await this.client.get('/v1/areas');
   }
 
   /** Shows the people of a home, or of all, whose name, number, role or station contains every word. */

@@ -4,7 +4,7 @@ import type { Ended } from '../../lib/duty/alarms.svelte';
 import { confirmedFirst } from '../../lib/incident/confirmed';
 import { realFirst } from '../../lib/incident/drills';
 import { numberOf, readable } from '../../lib/incident/number';
-import { categoryWords, placeWords, plainWords } from '../../words/phrases';
+import { categoryWords, gridWords, placeWords, plainWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
 import type { Front } from './doors';
 import { comingWords, overWords } from './headline';
@@ -51,7 +51,7 @@ function alarmsNearby({ county, alarms }: Desk, visit: Visit): Entry[] {
     .sort((a, b) => realFirst(a, b) || a.grade - b.grade || confirmedFirst(a, b))
     .map((i) => ({
       id: i.id,
-      title: say('kiosk.nearby', { village: i.place.grid ? county.gridName(i.place.grid) : '', what: categoryWords(county.category(i.category), i.category) }).trim(),
+      title: say('kiosk.nearby', { village: i.place.grid ? gridWords(i.place.grid, county.gridName) : '', what: categoryWords(county.category(i.category), i.category) }).trim(),
       state: comingWords(i)[0] ?? say('kiosk.coming.none'),
       alarm: i,
       sounds: alarms.ringing.some((r) => r.frame.incident === i.id && !r.aside),

@@ -6,6 +6,7 @@
   import { formatVoice } from '../../lib/sound/voice';
   import { incidentOf, type Item } from '../../lib/outbox/item';
   import { bypassesVillage, isUnrouted, ledTo, placeHint, readersHint } from '../../lib/county/categories';
+  import { has } from '../../lib/session/session.svelte';
   import Dialog from '../../parts/Dialog.svelte';
   import FirstAnswers from '../../parts/FirstAnswers.svelte';
   import LastSeenForm from '../../parts/LastSeenForm.svelte';
@@ -21,14 +22,15 @@
   import { agreed, sendOutcome } from './closing.svelte';
   import OwnReport from './OwnReport.svelte';
   import { ownWork, type OwnWork } from './ownwork';
+  import VillageChoice from './VillageChoice.svelte';
 
-  // An alarm or a small matter reported by somebody enrolled, from where he stands. All fields are
-  // optional; a photo and a voice message follow the report.
+  // An alarm or a small matter reported by somebody enrolled, from where he stands; a village's worker says whose small
+  // matter it is. All fields are optional; a photo and a voice message follow the report.
   let { desk, id, close, sent = $bindable() }: {
     desk: Desk; id: string; close: () => void; /** what was sent from it */ sent: Item | undefined;
   } = $props();
 
-  const draft = new Draft('phone.report', { words: '', note: '', answers: {} as Record<string, string>, over: false });
+  const draft = new Draft('phone.report', { words: '', note: '', answers: {} as Record<string, string>, over: false, village: '' });
   const answers = $derived(draft.value.answers);
   let photo = $state<Blob>();
   let voice = $state<Blob>();
@@ -43,6 +45,9 @@
   const home = $derived(desk.county.stationOf(desk.session.person?.home ?? desk.session.station));
   const own = $derived(ownWork(category, answers, draft.value.note.trim(), desk.session.person?.roles ?? []));
   const sentAs = $derived(desk.county.category((sent && !('kind' in sent.body) && ledTo(category, sent.body.answers)) || id));
+  const small = $derived(Boolean((led ?? category)?.village) && !(led ?? category)?.alarm && !(led ?? category)?.sealed);
+  const ofVillage = $derived(small && has(desk.session.person, ['grid_worker', 'grid_leader', 'village_cadre', 'informant']));
+  let grid = $state('');
   let sending = false;
 
   /** With work she takes the matter, and closes it if that says how. */
@@ -50,7 +55,7 @@
     if (sending) return;
     sending = true;
     const [words, note] = [draft.value.words.trim(), draft.value.note.trim()];
-    const place: Place = { ...(desk.here() ?? home?.place), ...(words ? { words } : {}) };
+    const place: Place = { ...(desk.here() ?? home?.place), ...(ofVillage && grid ? { grid } : {}), ...(words ? { words } : {}) };
     // The draft may have been begun for another category.
     const asked = Object.entries(newAnswers(work?.answers ?? answers)).filter(([id]) => category?.asks?.some((q) => q.id === id));
     const item = desk.raise({ category: id, place, source: 'patrol', ...(note ? { note } : {}), answers: Object.fromEntries(asked), ...(led?.sealed && draft.value.over ? { over: true } : {}) }, photo, voice);
@@ -83,7 +88,8 @@
 {:else}
   <Dialog title={plainWords(category, id)} {close}>
     <form onsubmit={submit}>
-      <p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>
+      {#if ofVillage}<VillageChoice {desk} bind:picked={draft.value.village} bind:shown={grid} />
+      {:else}<p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>{/if}
       <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(led ?? category, own?.answers ?? answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
       <FirstAnswers {category} {answers} client={desk.client} />
       {#if led?.sealed}<StillHappening bind:over={draft.value.over} />{/if}

@@ -1,12 +1,11 @@
 import type { zhAreas } from '../zh/areas';
 
 export const enAreas: Record<keyof typeof zhAreas, string> = {
-  'areas.tab': 'Territory',
-  'areas.title': 'Borders of townships, villages and grids',
   'areas.now': 'The territory in force',
   'areas.count': '{grids} villages or grids, {drawn} of them with outlines; {marks} landmarks.',
   'areas.means': 'These borders decide in which village something happens, and which grid workers hear of it first.',
   'areas.export': 'Download this territory',
+  'areas.export.file': 'territory',
   'areas.choose': 'Choose a file of areas or a spreadsheet',
   'areas.other': 'Choose another file',
   'areas.formats': 'A zipped shapefile, KML, GeoJSON or an OpenStreetMap extract. You see a preview; nothing changes until you save.',

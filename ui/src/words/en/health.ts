@@ -15,7 +15,7 @@ export const enHealth = {
   'health.matter.release_key': 'The release key is missing',
   'health.phone.none': 'Your phone is not told of troubles yet.',
   'health.phone.set': 'Set up my phone',
-  'health.lead': 'This page shows whether each box works. To add a village, or correct a name or place, go to Villages.',
+  'health.lead': 'This page shows whether each box works. To add a village, or correct a name or place, go to Villages and grids.',
   'health.count': '{n} in all: {trouble} with trouble, {up} online, {planned} without a box',
   'health.at': 'updated at {time}',
   'health.stale': 'This page cannot be updated, and shows the state at {time}: {why}',

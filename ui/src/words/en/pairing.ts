@@ -9,7 +9,7 @@ export const enPairing = {
   'pair.village': 'Village where it stands',
   'pair.other': 'Choose another',
   'pair.more': 'There are {n} more. Type a name to find one.',
-  'pair.none': 'No village matches. Add a new one under Villages first. Posts and centres do not join by a code.',
+  'pair.none': 'No village matches. Add a new one under Villages and grids first. Posts and centres do not join by a code.',
   'pair.has': 'has a box',
   'pair.replace': 'Where a village has a box, that one goes first: press its name.',
   'pair.do': 'Pair as {name}',

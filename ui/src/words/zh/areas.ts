@@ -1,11 +1,10 @@
-// The office's tab for the territory.
+// The office's page for borders and landmarks.
 export const zhAreas = {
-  'areas.tab': '辖区',
-  'areas.title': '乡镇、村和网格的边界',
   'areas.now': '现在的辖区',
   'areas.count': '共 {grids} 个村或网格，其中 {drawn} 个有边界；{marks} 个地标。',
   'areas.means': '事情发生在哪个村、先通知哪些网格员，都按这些边界来定。',
   'areas.export': '下载现在的辖区',
+  'areas.export.file': '辖区',
   'areas.choose': '选择边界文件或表格',
   'areas.other': '换一个文件',
   'areas.formats': '可用自然资源局给的 Shapefile（压成一个压缩包）、KML、GeoJSON 或 OpenStreetMap 数据。先预览，保存后才生效。',

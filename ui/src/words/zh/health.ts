@@ -15,7 +15,7 @@ export const zhHealth = {
   'health.matter.release_key': '缺少发布公钥',
   'health.phone.none': '站点出故障时，您的手机还收不到提醒。',
   'health.phone.set': '设置手机提醒',
-  'health.lead': '这里看各站的设备是否正常。添加村庄、更正名称和位置，请到“村庄站点”。',
+  'health.lead': '这里看各站的设备是否正常。添加村庄、更正名称和位置，请到“村庄网格”。',
   'health.count': '共 {n} 个：{trouble} 个需要处理，{up} 个在线，{planned} 个未装设备',
   'health.at': '{time} 更新',
   'health.stale': '读不到最新情况，下面是 {time} 的：{why}',

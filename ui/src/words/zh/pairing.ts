@@ -8,7 +8,7 @@ export const zhPairing = {
   'pair.village': '装在哪个村',
   'pair.other': '换一个村',
   'pair.more': '还有 {n} 个，请输入村名查找。',
-  'pair.none': '没有符合的村。新村请先到“村庄站点”里添加。派出所和指挥中心不用配对码。',
+  'pair.none': '没有符合的村。新村请先到“村庄网格”里添加。派出所和指挥中心不用配对码。',
   'pair.has': '已有设备',
   'pair.replace': '已有设备的村，要先换下旧的：点它的名字。',
   'pair.do': '配给“{name}”',

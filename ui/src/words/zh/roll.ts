@@ -146,7 +146,7 @@ export const zhRoll = {
   'roll.form.count': '{n} 个村',
   'roll.form.no_township': '没写乡镇的',
   'roll.form.none_found': '没有符合的村',
-  'roll.form.none': '您的辖区里还没有村。请管理员在“村庄站点”里添加。',
+  'roll.form.none': '您的辖区里还没有村。请管理员在“村庄网格”里添加。',
   'roll.form.no_village': '请至少选一个村',
   'roll.form.hazard': '灾害种类',
   'roll.form.choose': '请选择',

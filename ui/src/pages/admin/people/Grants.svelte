@@ -1,17 +1,16 @@
 <script lang="ts">
   import type { Grant } from '../../../lib/api/api';
-  import type { Street } from '../../../lib/geo/streets';
   import { dayOf, fromInput, plusDays } from '../../../lib/time/times';
   import { departments, roleName, rolesOfCounty } from '../../../words/roles.svelte';
   import { say } from '../../../words/words.svelte';
+  import type { Branch } from '../tree';
 
   // A person's roles, each with its area and period. Most are countywide and permanent.
-  let { grants = $bindable(), areas, streets, near, fixed = false }: {
+  let { grants = $bindable(), areas, home, fixed = false }: {
     grants: Grant[];
-    areas: { id: string; name: string }[];
-    streets: Street[];
-    /** The streets of the person's village, which an informant may belong to. */
-    near: Street[];
+    areas: Branch[];
+    /** The person's station. Its village is offered first, and an informant may belong to its streets. */
+    home: string;
     /** They are the admin's own, and the county lets nobody change those. */
     fixed?: boolean;
   } = $props();
@@ -39,7 +38,9 @@
   /** A role has a grant for each of its areas, and the last one offers more. An informant has streets instead. */
   const offersMore = (g: Grant, k: number): boolean =>
     Boolean(g.area) && !['admin', 'informant'].includes(g.role) && !grants.slice(k + 1).some((later) => later.role === g.role);
-  const otherAreas = (g: Grant): typeof areas => areas.filter((a) => !grants.some((held) => held.role === g.role && held.area === a.id));
+  const isHeld = (g: Grant, a: Branch): boolean => grants.some((held) => held.role === g.role && held.area === a.id);
+  const isNear = (a: Branch): boolean => Boolean(a.village?.stations?.includes(home));
+  const isOffered = (g: Grant, a: Branch): boolean => a.kind !== 'street' || a.id === g.area || (g.role === 'informant' && isNear(a));
 
   function addArea(g: Grant, choice: HTMLSelectElement): void {
     const area = choice.value;
@@ -49,6 +50,15 @@
 
   const shown = (at: string | undefined, end: boolean): string => (at ? dayOf(Date.parse(at) - (end ? 1 : 0)) : '');
 </script>
+
+{#snippet options(offered: Branch[])}
+  {#each offered.filter(isNear) as a (a.id)}<option value={a.id}>{a.label}</option>{/each}
+  {#each new Set(offered.map((a) => a.township)) as township (township)}
+    <optgroup label={township}>
+      {#each offered.filter((a) => a.township === township && !isNear(a)) as a (a.id)}<option value={a.id}>{a.label}</option>{/each}
+    </optgroup>
+  {/each}
+{/snippet}
 
 <fieldset disabled={fixed}>
   <legend>{say('person.roles')}</legend>
@@ -65,9 +75,8 @@
           <span>{say('grant.area')}</span>
           <select value={g.area ?? ''} onchange={(e) => place(g, e.currentTarget.value)}>
             <option value="">{say('geo.everyone')}</option>
-            {#each streets.filter((s) => s.id === g.area || (g.role === 'informant' && near.includes(s))) as s (s.id)}<option value={s.id}>{s.village}{s.name}</option>{/each}
-            {#if g.area && ![...areas, ...streets].some((a) => a.id === g.area)}<option value={g.area}>{say('streets.area.gone')}</option>{/if}
-            {#each areas as a (a.id)}<option value={a.id}>{a.name}</option>{/each}
+            {#if g.area && !areas.some((a) => a.id === g.area)}<option value={g.area}>{say('streets.area.gone')}</option>{/if}
+            {@render options(areas.filter((a) => isOffered(g, a)))}
           </select>
         </label>
       {/if}
@@ -77,7 +86,7 @@
       {#if offersMore(g, k)}
         <select class="another" aria-label={say('grant.village')} onchange={(e) => addArea(g, e.currentTarget)}>
           <option value="">{say('grant.village')}</option>
-          {#each otherAreas(g) as a (a.id)}<option value={a.id}>{a.name}</option>{/each}
+          {@render options(areas.filter((a) => isOffered(g, a) && !isHeld(g, a)))}
         </select>
       {/if}
     </div>

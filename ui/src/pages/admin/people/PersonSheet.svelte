@@ -2,7 +2,6 @@
   import { onMount, untrack } from 'svelte';
   import type { DeviceInfo, Grant, Member, MemberDetail, Unrung } from '../../../lib/api/api';
   import { isTrusted } from '../../../lib/session/stationdirectory';
-  import { streetsAt } from '../../../lib/geo/streets';
   import { chosen, say } from '../../../words/words.svelte';
   import Confirm from '../Confirm.svelte';
   import Devices from './Devices.svelte';
@@ -145,7 +144,7 @@
       {#each registry.stations as s (s.id)}<option value={s.id}>{registry.stationName(s.id)}</option>{/each}
     </select>
   </label>
-  <Grants bind:grants {fixed} areas={registry.areas} streets={registry.territory?.streets ?? []} near={streetsAt(registry.territory, { ...registry.stations.find((s) => s.id === at)?.place })} />
+  <Grants bind:grants {fixed} areas={registry.areas} home={at} />
   <fieldset>
     <legend>{say('person.skills')}</legend>
     <div class="skills">

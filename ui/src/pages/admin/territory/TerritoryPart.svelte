@@ -1,49 +1,31 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { Client } from '../../../lib/api/client';
-  import { County } from '../../../lib/county/county.svelte';
+  import type { County } from '../../../lib/county/county.svelte';
   import { keepFile } from '../../../lib/browser/file';
   import { reasonOf } from '../../../words/reason';
   import CountyMap from '../../../map/CountyMap.svelte';
   import { proposalOf } from '../../../map/proposal';
   import { say } from '../../../words/words.svelte';
-  import type { Registry } from '../registry.svelte';
   import { TerritoryChange } from './territorychange.svelte';
   import TerritoryChoices from './TerritoryChoices.svelte';
   import TerritoryFindings from './TerritoryFindings.svelte';
 
   // Shows the territory in force, and a file of areas on top of it before it is saved.
-  const { client, registry }: { client: Client; registry: Registry } = $props();
+  const { client, county, load }: { client: Client; county: County; load: () => Promise<void> } = $props();
 
-  const county = new County();
   // svelte-ignore state_referenced_locally
   const change = new TerritoryChange(client, load);
   let trouble = $state('');
   const step = $derived(change.step);
   const overlay = $derived(change.checked && proposalOf(change.checked.preview));
-  const counts = $derived({ grids: county.grids.grids.length, drawn: county.grids.outlines.filter((o) => o.kind === 'grid').length, marks: county.grids.landmarks.length });
+  const counts = $derived({ grids: county.grids.grids.length, drawn: county.grids.grids.filter((g) => county.grids.outlines.some((o) => o.id === g.id)).length, marks: county.grids.landmarks.length });
 
-  // svelte-ignore state_referenced_locally
-  registry.follow(load);
   onDestroy(() => change.close());
-
-  // The people's form offers the territory's areas.
-  $effect(() => {
-    if (step.state === 'done') void attempt(() => registry.load());
-  });
-
-  async function attempt(work: () => Promise<unknown>): Promise<void> {
-    trouble = '';
-    await work().catch((e: unknown) => (trouble = reasonOf(e)));
-  }
-
-  function load(): Promise<void> {
-    return attempt(() => Promise.all([county.load(client), county.basemap.load(client)]));
-  }
 
   async function download(): Promise<void> {
     const { text } = await client.search<{ text: string }>('/v1/territory');
-    keepFile(new Blob([text], { type: 'application/geo+json' }), `${say('areas.tab')}.geojson`);
+    keepFile(new Blob([text], { type: 'application/geo+json' }), `${say('areas.export.file')}.geojson`);
   }
 
   function open(input: HTMLInputElement): void {
@@ -53,7 +35,7 @@
   }
 </script>
 
-<main>
+<div class="borders">
   <div class="picture card">
     <div class="map"><CountyMap {county} incidents={[]} {overlay} select={() => undefined} /></div>
     {#if change.checked}
@@ -66,7 +48,7 @@
   </div>
   <section class="card pane" aria-labelledby="areas-head" aria-busy={change.busy}>
     <h2 id="areas-head">{change.file?.name ?? say('areas.now')}</h2>
-    {#if trouble}<p role="alert">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
+    {#if trouble}<p role="alert">{trouble}</p>{/if}
     <div role="status">
       {#if step.state === 'sending'}<p class="notice">{step.share < 1 ? say('areas.sending', { n: Math.round(step.share * 100) }) : say('areas.reading')}</p>
       {:else if step.state === 'saving'}<p class="notice">{say('admin.sending')}</p>
@@ -88,20 +70,20 @@
         <input type="file" disabled={change.busy} onchange={(e) => open(e.currentTarget)} />
       </label>
       {#if change.file}<button type="button" class="plain" disabled={change.busy} onclick={() => change.close()}>{say('areas.cancel')}</button>
-      {:else}<button type="button" class="plain" onclick={() => attempt(download)}>{say('areas.export')}</button>{/if}
+      {:else}<button type="button" class="plain" onclick={() => download().then(() => (trouble = ''), (e: unknown) => (trouble = reasonOf(e)))}>{say('areas.export')}</button>{/if}
     </div>
     {#if !change.checked}<p class="quiet">{say('areas.formats')}</p><p class="quiet">{say('nearby.formats')}</p>{/if}
   </section>
-</main>
+</div>
 
 <style>
-  main {
+  .borders {
     display: grid;
     flex: 1;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr) 440px;
     gap: 18px;
     min-height: 0;
-    padding: 8px 18px 18px;
+    padding-bottom: 18px;
   }
   .picture {
     display: grid;
@@ -142,7 +124,7 @@
     border-radius: 50%;
   }
   @media (max-width: 860px) {
-    main {
+    .borders {
       grid-template: 320px max-content / minmax(0, 1fr);
       overflow-y: auto;
     }

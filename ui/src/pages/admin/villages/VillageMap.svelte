@@ -1,7 +1,7 @@
 <script lang="ts">
   import type { Point } from '../../../lib/api/api';
   import type { County } from '../../../lib/county/county.svelte';
-  import { unmapped } from '../../../lib/geo/unmapped';
+  import { bordered, unmapped } from '../../../lib/geo/unmapped';
   import type { Overlay } from '../../../map/canvas';
   import CountyMap from '../../../map/CountyMap.svelte';
   import { around } from '../../../map/labels';
@@ -12,7 +12,7 @@
 
   const overlay = $derived.by((): Overlay => {
     const planned = county.planned.flatMap((s) => s.place ?? []);
-    const unnamed = unmapped(county.planned, county.grids);
+    const unnamed = unmapped(county.planned, bordered(county.grids));
     return {
       places: county.homes.flatMap((s) => s.place ?? []),
       draw(c, map, datum, palette, labels) {

@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { ChangeStationRequest, Loss, Point, StationChanged, StationInfo } from '../../../lib/api/api';
+  import type { ChangeStationRequest, Loss, Point, StationChanged } from '../../../lib/api/api';
   import { type Client, Problem } from '../../../lib/api/client';
   import type { County } from '../../../lib/county/county.svelte';
   import { fromDatum } from '../../../lib/geo/datum';
@@ -12,25 +12,27 @@
   import DatumChoice from './DatumChoice.svelte';
   import Losses from '../Losses.svelte';
   import { reveal } from '../reveal';
+  import type { Entry } from '../tree';
   import VillageMap from './VillageMap.svelte';
 
   // Adds, corrects or removes one village or station.
   interface Props {
     client: Client;
     county: County;
-    /** Absent for a new one. */
-    station: StationInfo | undefined;
+    /** Absent for a new one. A village that only a file of borders has joins the list when it is saved. */
+    entry: Entry | undefined;
     hasBox: boolean;
     townships: string[];
     reload: () => Promise<void>;
     /** said tells the clerk what happened. */
     close: (said?: string) => void;
   }
-  const { client, county, station, hasBox, townships, reload, close }: Props = $props();
+  const { client, county, entry, hasBox, townships, reload, close }: Props = $props();
+  const station = $derived(entry?.station);
 
   const kinds = ['village', 'enterprise', 'school', 'hospital', 'checkpoint', 'market', 'police_post', 'township_centre', 'county_centre', 'mobile'] as const;
   const written = (p: Point | undefined): string => (p ? `${p.lon.toFixed(6)},${p.lat.toFixed(6)}` : '');
-  const fieldsOf = (s: StationInfo | undefined) => ({
+  const fieldsOf = (s: { name?: string; township?: string; kind?: (typeof kinds)[number]; place?: Point | undefined } | undefined) => ({
     name: s?.name ?? '',
     township: s?.township ?? '',
     kind: s?.kind ?? 'village',
@@ -39,8 +41,8 @@
   });
   type Fields = ReturnType<typeof fieldsOf>;
 
-  const draft = untrack(() => `village.${station?.id ?? ''}`);
-  const before = $derived(fieldsOf(station));
+  const draft = untrack(() => `village.${station?.id ?? entry?.id ?? ''}`);
+  const before = $derived(fieldsOf(station ?? (entry && { ...entry, place: entry.village?.place })));
   /** Only what the clerk has changed, so that another admin's correction of the other fields stays. */
   let edits = $state.raw<Partial<Fields>>(draftOf(draft) ?? {});
   const form = $derived({ ...before, ...edits });
@@ -81,7 +83,7 @@
 
   function request(what: ChangeStationRequest['do']): ChangeStationRequest {
     const { name, township, kind, place, datum } = form;
-    const fields = { id: newID(), do: what, name, township, kind, ...(place !== before.place || datum !== before.datum ? { place, datum } : {}) };
+    const fields = { id: newID(), do: what, name, township, kind, ...(!station || place !== before.place || datum !== before.datum ? { place, datum } : {}) };
     if (!station) return fields;
     const was = { id: station.id, name: station.name, kind: station.kind, township: station.township, ...(station.place ? { place: station.place } : {}) };
     return { ...fields, station: station.id, was };
@@ -109,7 +111,7 @@
     void send(request(station ? 'correct' : 'add'));
   }
 
-  const focus = (input: HTMLElement): void => input.focus();
+  const focus = (input: HTMLElement): void => input.focus({ preventScroll: true });
 </script>
 
 <form class="card" onsubmit={save} aria-busy={busy}>
@@ -120,6 +122,7 @@
       <button type="button" disabled={busy} onclick={discard}>{say('villages.discard')}</button>
     {/if}
   </div>
+  {#if entry && !station}<p class="quiet">{say('villages.unlisted')}</p>{/if}
   <div class="fields">
     <label>{say('villages.name')}<input use:focus bind:this={nameInput} maxlength="30" bind:value={() => form.name, (name) => edit({ name })} /></label>
     <label>{say('villages.township')}<input list="townships" maxlength="30" bind:value={() => form.township, (township) => edit({ township })} /></label>

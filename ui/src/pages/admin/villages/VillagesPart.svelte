@@ -1,52 +1,56 @@
 <script lang="ts">
-  import type { StationInfo } from '../../../lib/api/api';
   import type { Client } from '../../../lib/api/client';
   import { County } from '../../../lib/county/county.svelte';
   import { keepFile } from '../../../lib/browser/file';
   import { reasonOf } from '../../../words/reason';
   import { say } from '../../../words/words.svelte';
   import DatumChoice from './DatumChoice.svelte';
+  import GridsCard from './GridsCard.svelte';
   import ListImport from '../lists/ListImport.svelte';
   import Paged from '../Paged.svelte';
   import type { Registry } from '../registry.svelte';
   import Rows from '../Rows.svelte';
+  import TerritoryPart from '../territory/TerritoryPart.svelte';
+  import { entries, type Entry } from '../tree';
   import VillageMap from './VillageMap.svelte';
   import VillageSheet from './VillageSheet.svelte';
 
-  // The county's villages and stations, with or without a box.
+  // The county's tree of names: townships, villages, grids and streets. A border, a position and a box are things that a name may have.
   const { client, registry }: { client: Client; registry: Registry } = $props();
 
   const county = new County();
-  const order = new Intl.Collator('zh', { numeric: true });
-  const all = $derived([...county.homes].sort((a, b) => order.compare(a.township, b.township) || order.compare(a.name, b.name)));
+  const all = $derived(entries(registry.areas, county.homes));
   const boxes = $derived(new Set(county.stations.map((s) => s.id)));
   const filters = {
     all: () => true,
-    box: (s: StationInfo) => boxes.has(s.id),
-    planned: (s: StationInfo) => !boxes.has(s.id),
-    unplaced: (s: StationInfo) => !s.place,
+    box: (e: Entry) => boxes.has(e.station?.id ?? ''),
+    planned: (e: Entry) => !boxes.has(e.station?.id ?? ''),
+    unplaced: (e: Entry) => !e.village?.place && !e.station?.place,
   };
   let only = $state<keyof typeof filters>('all');
   let search = $state('');
   /** The empty id stands for a new village. */
   let chosenID = $state<string>();
-  let importing = $state(false);
+  /** What the tab shows in place of the tree: import or borders. */
+  let view = $state(location.hash.split('/')[1]);
   let datum = $state('');
   let said = $state('');
   let trouble = $state('');
 
   const words = $derived(search.split(/\s+/).filter(Boolean));
-  const shown = $derived(all.filter((s) => filters[only](s) && words.every((w) => `${s.township}${s.name} ${s.id}`.includes(w))));
-  const chosen = $derived(all.find((s) => s.id === chosenID));
-  const townships = $derived([...new Set(all.map((s) => s.township).filter(Boolean))]);
+  const textOf = (e: Entry): string => [e.township + e.name, e.station?.name, e.station?.id, ...e.parts.map((a) => a.label)].join(' ');
+  const shown = $derived(all.filter((e) => filters[only](e) && words.every((w) => textOf(e).includes(w))));
+  const chosen = $derived(all.find((e) => e.id === chosenID));
+  const villages = $derived(all.filter((e) => e.village?.kind === 'village'));
+  const unplaced = $derived(villages.filter(filters.unplaced).length);
+  const townships = $derived([...new Set(all.map((e) => e.township).filter(Boolean))]);
   const residents = $derived(new Map(registry.homes.map((h) => [h.home, h.people])));
 
   async function attempt(work: () => Promise<unknown>): Promise<void> {
     trouble = '';
     await work().catch((e: unknown) => (trouble = reasonOf(e)));
   }
-  const load = (): Promise<void> => attempt(() => Promise.all([county.load(client), county.basemap.load(client)]));
-  const reload = (): Promise<void> => attempt(() => Promise.all([county.loadStations(client), registry.refresh()]));
+  const load = (): Promise<void> => attempt(() => Promise.all([county.load(client), county.basemap.load(client), registry.refresh()]));
   const download = (): Promise<void> => attempt(async () => keepFile(await client.workbook('/v1/lists/stations.xlsx'), `${say('villages.export.file')}.xlsx`));
   // svelte-ignore state_referenced_locally
   registry.follow(() => {
@@ -57,14 +61,22 @@
   function choose(id: string | undefined, outcome = ''): void {
     [chosenID, said] = [id, outcome];
   }
+
+  function go(to: string): void {
+    location.hash = `villages.tab${to}`;
+  }
 </script>
+
+<svelte:window onhashchange={() => (view = location.hash.split('/')[1])} />
 
 <main>
   {#if trouble}<p class="notice" role="alert">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
-  {#if importing}
+  {#if view}<button type="button" class="back" onclick={() => go('')}>{say('villages.back')}</button>{/if}
+  {#if view === 'borders'}
+    <TerritoryPart {client} {county} {load} />
+  {:else if view}
     <div class="import">
-      <button type="button" onclick={() => (importing = false)}>{say('villages.back')}</button>
-      <ListImport {client} kind="stations" choices={datum ? { datum } : {}} done={() => void reload()}>
+      <ListImport {client} kind="stations" choices={datum ? { datum } : {}} done={() => void load()}>
         <p>{say('villages.lead')}</p>
         <DatumChoice bind:value={datum} />
       </ListImport>
@@ -74,8 +86,9 @@
       <section class="list" aria-label={say('villages.title')}>
         <div class="buttons">
           <button type="button" class="act" onclick={() => choose('')}>{say('villages.add')}</button>
-          <button type="button" onclick={() => (importing = true)}>{say('villages.import')}</button>
+          <button type="button" onclick={() => go('/import')}>{say('villages.import')}</button>
           <button type="button" onclick={download}>{say('villages.export')}</button>
+          <button type="button" onclick={() => go('/borders')}>{say('villages.borders')}</button>
         </div>
         <div class="tools">
           <input type="search" aria-label={say('villages.search')} placeholder={say('villages.search')} bind:value={search} />
@@ -83,18 +96,25 @@
             {#each ['all', 'box', 'planned', 'unplaced'] as const as f (f)}<option value={f}>{say(`villages.show.${f}`)}</option>{/each}
           </select>
         </div>
-        <p role="status" class:notice={said} class:quiet={!said}>{said || say('villages.count', { n: all.length, boxes: boxes.size })}</p>
+        <p role="status" class:notice={said} class:quiet={!said}>{said || say('villages.count', { n: villages.length, grids: villages.flatMap((e) => e.parts).filter((a) => a.kind === 'grid').length, boxes: boxes.size })}</p>
+        {#if unplaced && only !== 'unplaced'}
+          <p class="notice">{say('villages.unplaced.count', { n: unplaced })} <button type="button" onclick={() => (only = 'unplaced')}>{say('villages.unplaced.show')}</button></p>
+        {/if}
         <Paged all={shown} size={50}>
           {#snippet children(page)}
-            <Rows all={page} chosen={chosenID} {choose} wrap>
-              {#snippet row(s)}
-                <span><strong>{s.name}</strong> <span class="quiet small">{s.township}</span></span>
-                <span class="quiet small">
-                  {say(!boxes.has(s.id) ? 'villages.planned' : s.alive ? 'villages.alive' : 'villages.down')} · {say('villages.people', { n: residents.get(s.id) ?? 0 })}
-                  {#if !s.place}· <b>{say('villages.unplaced')}</b>{/if}
-                </span>
-              {/snippet}
-            </Rows>
+            {#each new Set(page.map((e) => e.township)) as township (township)}
+              <h2>{township || say('villages.township.none')}</h2>
+              <Rows all={page.filter((e) => e.township === township)} chosen={chosenID} {choose} wrap>
+                {#snippet row(e)}
+                  <strong>{e.name}</strong>
+                  <span class="quiet small">
+                    {say(!filters.box(e) ? 'villages.planned' : e.station?.alive ? 'villages.alive' : 'villages.down')} · {say('villages.people', { n: residents.get(e.station?.id ?? '') ?? 0 })}
+                    {#if filters.unplaced(e)}· <b>{say('villages.unplaced')}</b>{:else if e.village?.border}· {say('villages.border')}{/if}
+                  </span>
+                  {#if e.parts.length}<span class="quiet small parts">{e.parts.map((a) => a.name).join(' · ')}</span>{/if}
+                {/snippet}
+              </Rows>
+            {/each}
           {/snippet}
         </Paged>
         {#if shown.length === 0}<p class="quiet">{say('villages.none')}</p>{/if}
@@ -102,7 +122,8 @@
       <div class="sheet">
         {#if chosenID === '' || chosen}
           {#key chosenID}
-            <VillageSheet {client} {county} station={chosen} hasBox={boxes.has(chosenID ?? '')} {townships} {reload} close={(outcome) => choose(undefined, outcome)} />
+            {#if chosen?.village}<GridsCard {client} {registry} village={chosen.village} parts={chosen.parts} />{/if}
+            <VillageSheet {client} {county} entry={chosen} hasBox={boxes.has(chosen?.station?.id ?? '')} {townships} reload={load} close={(outcome) => choose(undefined, outcome)} />
           {/key}
         {:else}
           <p class="quiet">{say('villages.choose')}</p>
@@ -131,7 +152,8 @@
     overflow-y: auto;
     padding: 4px 4px 24px;
   }
-  .import > button {
+  .back {
+    align-self: start;
     margin-bottom: 12px;
   }
   .tools {
@@ -142,6 +164,16 @@
   }
   .columns p {
     margin: 8px 0;
+  }
+  h2 {
+    margin: 14px 0 6px;
+    font-size: 1em;
+  }
+  .parts {
+    flex-basis: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
   .small {
     font-size: 0.9em;
