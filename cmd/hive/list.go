@@ -21,10 +21,10 @@ import (
 // listFlags are what every command that imports a list takes.
 type listFlags struct {
 	Check     bool     `help:"Only show what the list would change."`
-	Yes       bool     `help:"Accept what the list removes. Without this flag, the command asks at a terminal and fails in a script."`
+	Yes       bool     `help:"Accept what the list removes. Without this flag, the command asks at a terminal and fails in a script. Also accepts sheets and numbers that were not chosen, as a script does anyway."`
 	SkipWrong bool     `help:"Import the list and skip rows that have errors."`
 	Column    []string `sep:"none" help:"Map a header of the list to a column, such as 户主=姓名. Leave the right side empty to ignore the column. The county remembers the mapping. May be repeated." placeholder:"HEADER=COLUMN"`
-	Word      []string `sep:"none" help:"Map a value in the list to its meaning, such as 楼长=网格员. Use - to ignore the value. The county remembers the mapping. May be repeated." placeholder:"WORD=MEANING"`
+	Word      []string `sep:"none" help:"Map a value in the list to its meaning, such as 楼长=网格员. Use - to ignore the value. The county remembers the mapping. Also says which sheets are read (2025年=- or '*=read'), and which of two columns is a person's own number. May be repeated." placeholder:"WORD=MEANING"`
 }
 
 // listJob is one file to import.
@@ -76,8 +76,8 @@ func (f listFlags) importList(ctx context.Context, to console, at *remote, job l
 	if n := len(p.NewStreets); n > 0 && !job.choices.AddStreets {
 		fmt.Fprintln(to.err, say("hive people import 加上 --add-streets 可以同时添加名单里的 %d 条新街巷", "hive people import --add-streets also adds the list's new streets (%d)", n))
 	}
-	if f.Check {
-		return nil
+	if err := f.askAboutFile(to, p.Questions); err != nil || f.Check {
+		return err
 	}
 	if err := f.acceptLosses(to, p.Counts.Losing); err != nil {
 		return err
@@ -225,6 +225,27 @@ func (f listFlags) printPreview(w io.Writer, job listJob, p api.ListPreview) {
 		fmt.Fprint(w, say("，不导入 %d", ", %d left out", n.Skipped+n.Wrong))
 	}
 	fmt.Fprintln(w)
+}
+
+// askAboutFile prints the open questions about sheets and numbers. Only a terminal waits for consent: a script goes on.
+func (f listFlags) askAboutFile(to console, questions []api.ListQuestion) error {
+	open := slices.DeleteFunc(questions, func(q api.ListQuestion) bool { return q.Column != api.AskSheet && q.Column != api.AskPhone })
+	for _, q := range open {
+		line := say("哪一列是本人的电话？请加上 --word '%s=其中一列'", "which column is the person's own number? Add --word '%s=ONE OF THEM'", q.Word)
+		if q.Column == api.AskSheet {
+			line = say("工作表“%s”（%d 行）要读取吗？请加上 --word '%[1]s=读取' 或 --word '%[1]s=-'；名称写 * 表示其余各表",
+				"read sheet %s (rows: %d)? Add --word '%[1]s=read' or --word '%[1]s=-'; the name * stands for all other sheets", q.Word, q.Rows)
+		}
+		fmt.Fprintln(to.err, asLine(line))
+	}
+	ask := newPrompter(to)
+	if len(open) == 0 || !ask.interactive || f.Check || f.Yes {
+		return nil
+	}
+	if yes, err := ask.confirm(say("不回答，就照上面的预览导入吗？", "Import the list as shown above, without an answer?")); err != nil || !yes {
+		return errors.Join(alerts.Mistakef("没有导入任何内容。", "nothing was changed"), err)
+	}
+	return nil
 }
 
 func (f listFlags) acceptLosses(to console, rows int) error {

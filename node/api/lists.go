@@ -8,6 +8,12 @@ const MaxListFile = 32 << 20
 // NoMeaning is the answer to a ListQuestion for a word that stands for nothing.
 const NoMeaning = "-"
 
+// Two ListQuestions are about the file, not a value. While one is open the list can be applied, with a warning on its rows.
+const (
+	AskSheet = "sheet" // Word is a sheet of a workbook with several lists, or * for all that have no answer; it means read or NoMeaning
+	AskPhone = "phone" // Word is the headers that could be a person's own number; it means one of them
+)
+
 // The outcomes of a ListRow.
 const (
 	RowAdded   = "added"
@@ -54,7 +60,7 @@ type ListWord struct {
 type ListPreview struct {
 	Headers   []ListHeader   `json:"headers"`
 	Columns   []alerts.Coded `json:"columns" doc:"what a header can stand for"`
-	Questions []ListQuestion `json:"questions" doc:"values that the county does not know yet"`
+	Questions []ListQuestion `json:"questions" doc:"values that the county does not know yet. Column sheet asks whether a sheet is read (the word * answers for all others), and column phone which header is the own number; while these are open, rows have a warning"`
 	Notes     []alerts.Text  `json:"notes" doc:"about the whole file: skipped lines and sheets, assumptions"`
 	Counts    ListCounts     `json:"counts"`
 	Rows      []ListRow      `json:"rows" doc:"wrong rows first, then those that take something away, those with warnings, and the others as in the file"`

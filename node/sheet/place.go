@@ -12,8 +12,8 @@ import (
 // All of China lies south of the first, in degrees, and east of the second.
 const maxLatitude, minLongitude = 54, 73
 
-// angle matches 116.52323, 东经116度31分23.6秒 and 116°31′23.6″E.
-const angle = `(?:东经|北纬|经度|纬度|[EN])?[: ]*(-?\d+(?:\.\d+)?)` +
+// angle matches 116.52323, 东经116度31分23.6秒, 116°31′23.6″E and 1.1652323E+02; not 1.17E+02, which a spreadsheet has rounded.
+const angle = `(?:东经|北纬|经度|纬度|[EN])?[: ]*(\d\.\d{3,}[eE]\+0?[12]|-?\d+(?:\.\d+)?)` +
 	`(?: *[°度º˚](?: *(\d+(?:\.\d+)?) *['′’‘分](?: *(\d+(?:\.\d+)?) *(?:["″”“秒]|['′’]{2})?)?)?)? *[EN]?`
 
 var twoAngles = regexp.MustCompile(`^[(\[]? *` + angle + `[,;、/ ]+` + angle + ` *[)\]]?$`)

@@ -49,6 +49,8 @@ type Row struct {
 	Filled []string // Column.Names of the cells that were empty and took the value above
 	Job    string   // where a line has several people, each is a Row, and this is the job title above the name
 
+	Numbers map[string]string // by header, where several columns could be the person's telephone number; Cells has the preferred one
+
 	Titles   []string // what stands above the headers of its sheet
 	Sections []string // the headings that it stands under, the nearest last: 一、韩村镇 and （二）辛屯村
 }

@@ -126,10 +126,11 @@ func (c *collector) addTable(ctx context.Context, g *grid, h head, body []rawRow
 	c.addHeaders(h, body)
 	first := len(c.Rows)
 	for _, own := range h.byPerson() {
+		numbers := c.rivalNumbers(own, body)
 		if err := cmp.Or(ctx.Err(), c.check(g, own, body)); err != nil {
 			return err
 		}
-		c.addRows(g, own, body, left)
+		c.addRows(g, own, body, numbers, left)
 		if len(c.Rows) > maxRows {
 			return errTooManyRows()
 		}
@@ -140,7 +141,7 @@ func (c *collector) addTable(ctx context.Context, g *grid, h head, body []rawRow
 }
 
 // addRows adds the entries under a head that has one in each row.
-func (c *collector) addRows(g *grid, h head, body []rawRow, left *leftOut) {
+func (c *collector) addRows(g *grid, h head, body []rawRow, numbers map[int]string, left *leftOut) {
 	sources := map[string][]int{}
 	for _, column := range c.columns {
 		if all := h.indexes(column.Name); len(all) > 0 {
@@ -172,6 +173,9 @@ func (c *collector) addRows(g *grid, h head, body []rawRow, left *leftOut) {
 			left.struck = append(left.struck, row.line)
 		default:
 			left.noteDoubts(row, h)
+			for k, header := range numbers {
+				r.Numbers[header] = withoutIdentityNumbers(row.at(k))
+			}
 			c.Rows = append(c.Rows, r)
 		}
 	}
@@ -180,7 +184,7 @@ func (c *collector) addRows(g *grid, h head, body []rawRow, left *leftOut) {
 // assign returns a row's cells by column; 同上 is the cell of the previous row. content reports whether the row has more than
 // what merged cells and row numbers put into an unused one.
 func (c *collector) assign(row rawRow, h head, sources map[string][]int, previous map[string]string) (r Row, content bool) {
-	r = Row{Line: row.line, Job: h.job, Cells: make(map[string]string, len(sources))}
+	r = Row{Line: row.line, Job: h.job, Cells: make(map[string]string, len(sources)), Numbers: map[string]string{}}
 	for name, all := range sources {
 		cell := pick(row, all)
 		if previous != nil && isDitto(cell) {
@@ -237,7 +241,39 @@ func pick(row rawRow, indexes []int) string {
 	return out
 }
 
+// rivalNumbers returns the headers, by index, of the columns that could be a person's own telephone number, if there are several.
+// Only the preferred one stays in the head, so that an empty cell is never filled with a relative's number. A landline and a
+// mobile number under two known headers are one person's, unless the head mentions somebody else.
+func (c *collector) rivalNumbers(h head, body []rawRow) map[int]string {
+	at := slices.IndexFunc(h.headings, heading.isPhone)
+	if !c.persons || at < 0 {
+		return nil
+	}
+	at = h.index(h.headings[at].column.Name)
+	own, headers := h.headings[at], map[int]string{}
+	mentionsOthers := len(h.indexes(c.key)) > 1 || slices.ContainsFunc(h.headings, func(x heading) bool { return ofOthers.MatchString(x.text) })
+	for k, other := range h.headings {
+		unknown := other.column.Name == "" && other.text != "" && !other.chosen && !ofOthers.MatchString(other.text)
+		rivals := func(r rawRow) bool {
+			return r.at(k) != r.at(at) && hasMobile(r.at(k)) && (unknown || mentionsOthers || hasMobile(r.at(at)))
+		}
+		if (unknown || other.isPhone()) && other.person == own.person && slices.ContainsFunc(body, rivals) {
+			headers[at], headers[k], h.headings[k].column = own.text, other.text, Column{}
+			c.Headers[c.headers[HeaderKey(other.text)]].Column = own.column.Name
+		}
+	}
+	for k, text := range headers {
+		if slices.ContainsFunc(h.headings[:k], func(x heading) bool { return x.text == text }) {
+			headers[k] = text + "(" + column(k) + ")"
+		}
+	}
+	return headers
+}
+
 func hasMobile(cell string) bool {
+	if len(cell) < mobileDigits || !longDigits.MatchString(Narrow(cell)) { // most cells, and PhoneIn is slow
+		return false
+	}
 	phone, _, _ := PhoneIn(cell) // empty after an error
 	return isMobile(withinChina(phone))
 }
@@ -258,17 +294,16 @@ func (c *collector) noteTwice(h head, indexes []int, body []rawRow) {
 
 // check refuses a table whose cells cannot be assigned with certainty.
 func (c *collector) check(g *grid, h head, body []rawRow) error {
-	keys := h.indexes(c.key)
-	for _, k := range keys[min(1, len(keys)):] {
-		if h.headings[k].text == h.headings[keys[0]].text && adds(body, k, keys[0]) {
-			return alerts.Mistakef("%s有两列“%s”。如果是左右并排的两份名单，请把右边的移到左边的下方；否则请给其中一列改名",
-				"%s has %q twice; if these are two lists side by side, move one below the other, or else rename one column", g.lines(g.rows[h.last].line), h.headings[k].text)
+	for _, column := range c.columns {
+		all := slices.Sorted(slices.Values(h.indexes(column.Name)))
+		for k := 1; k < len(all); k++ {
+			left, right := all[k-1], all[k]
+			twoEntries := column.Name == c.key || c.persons && !column.Spans && right > left+1
+			if twoEntries && h.headings[left].text == h.headings[right].text && adds(body, right, left) {
+				return alerts.Mistakef("%s有两列“%s”。如果是左右并排的两份名单，请把右边的移到左边的下方；否则请给其中一列改名",
+					"%s has %q twice; if these are two lists side by side, move one below the other, or else rename one column", g.lines(g.rows[h.last].line), h.headings[left].text)
+			}
 		}
-	}
-	if first, second, found := c.ofTwoPeople(h, body); found {
-		return alerts.Mistakef("%s有“%s”和“%s”两列，分不清哪一列是谁的。如果一行里有几个人，请改成一人一行；否则请删掉用不着的那一列",
-			"%s has both %q and %q, and it is unclear whose each is; if a row holds several people, give each a row, or else delete the column that is not needed",
-			g.lines(g.rows[h.last].line), first, second)
 	}
 	var errs []error
 	for _, row := range body {
@@ -283,31 +318,6 @@ func (c *collector) check(g *grid, h head, body []rawRow) error {
 // adds reports whether some row has a value at index k that it does not have at index to.
 func adds(body []rawRow, k, to int) bool {
 	return slices.ContainsFunc(body, func(r rawRow) bool { return !Empty(r.at(k)) && r.at(k) != r.at(to) })
-}
-
-// ofTwoPeople returns two headers for one column that stand apart and may be about different people, as in 村支书, 电话,
-// 治保主任, 电话. Taking either cell would ring one person for the other.
-func (n *naming) ofTwoPeople(h head, body []rawRow) (first, second string, found bool) {
-	if !n.persons {
-		return "", "", false
-	}
-	keys := h.indexes(n.key)
-	twoNames := slices.ContainsFunc(keys, func(k int) bool { return adds(body, k, keys[0]) })
-	lowest := func(header string) string { return header[strings.LastIndex(header, " ")+1:] } // of a head of several lines
-	for _, column := range n.columns {
-		if column.Name == n.key || column.Spans {
-			continue
-		}
-		all := slices.Sorted(slices.Values(h.indexes(column.Name)))
-		for k := 1; k < len(all); k++ {
-			left, right := all[k-1], all[k]
-			first, second = h.headings[left].text, h.headings[right].text
-			if right > left+1 && (twoNames || lowest(first) == lowest(second) && adds(body, right, left)) {
-				return first, second, true
-			}
-		}
-	}
-	return "", "", false
 }
 
 var rowNumber = regexp.MustCompile(`^\d{1,5}\.?$`)

@@ -187,9 +187,18 @@ func TestNobodyGetsTheNumberOfAnotherPersonInTheRow(t *testing.T) {
 		"网格长,电话,网格员,电话,家属,电话\n赵春梅,,钱大海,,孙立军,138 0013 8102",
 		"姓名,电话,名字,手机\n赵春梅,0316-6221234,钱大海,138 0013 8102",
 	} {
-		refuses(t, []byte(text), "一人一行")
-		refuses(t, newBook(t).sheet("名单", text).bytes(), "一人一行")
+		for _, file := range [][]byte{[]byte(text), newBook(t).sheet("名单", text).bytes()} {
+			l, err := ReadMapped(file, roster, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if r := l.Rows[len(l.Rows)-1]; len(r.Numbers) != 2 || strings.HasSuffix(r.Cells["phone"], "8102") {
+				t.Errorf("%q: %+v", text, r)
+			}
+		}
 	}
+	refuses(t, []byte("姓名,电话,担保人,电话\n赵春梅,,钱大海,138 0013 8102"), "两列“电话”")
+	refuses(t, []byte("姓名,职务,配偶,职务\n赵春梅,,钱大海,民警"), "两列“职务”")
 	for _, text := range []string{
 		"姓名,电话,电话\n赵春梅,,138 0013 8101",
 		"姓名,电话,性别,手机\n赵春梅,,女,138 0013 8101",

@@ -8,6 +8,7 @@ import { password } from './enrol.js';
 import { OwnCounty } from './own.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
+import { workbook } from './workbook.js';
 
 const desk = { width: 1280, height: 800 };
 const head = '序号,姓名,联络号,所在村,职务,身份证号';
@@ -124,4 +125,31 @@ test('the export changes nothing, and the template is refused while it is empty'
   await page.getByText('没有需要新增或修改的内容。').waitFor();
   await importDownload('下载空白模板');
   await page.getByRole('alert').getByText('名单是空的').waitFor();
+});
+
+test('she chooses this year’s sheet and the person’s own number, and is asked about the number only once', { timeout: 300_000 }, async () => {
+  const top = ['姓名', '所在村', '职务', '紧急联系人', '联系电话', '本人手机'];
+  const sheet = (name, ...rows) => ({ name, rows: [top, ...rows], merged: [] });
+  const worker = (name, title, own) => [name, '辛屯村', title, '家里人', '13600000009', own];
+  const book = await workbook('网格员.xlsx', [
+    sheet('2025年（旧）', worker('丁文秀', '网格长', '13600000001'), worker('丁大山', '网格长', '13600000002')),
+    sheet('2027年', worker('丁文秀', '网格员', '13600000001')),
+  ]);
+  await choose(book.name, book.buffer);
+  await page.getByText('请先回答上面的问题，再看预览。').waitFor();
+  await look('sheets', page.getByRole('heading', { name: '读取哪些工作表？' }));
+  await page.getByLabel(/^2025年（旧） 2 行/).selectOption({ label: '不读取' });
+  await button('其余的都读取').click();
+  await until(() => button('其余的都读取').isDisabled());
+  assert.equal(await button('确认导入').count(), 0);
+  await page.getByLabel(/哪一列是本人的电话/).selectOption({ label: '本人手机' });
+  await page.getByText('将新增 1 条，修改 0 条。').waitFor();
+  await look('sheets-chosen', page.getByRole('heading', { name: '读取哪些工作表？' }));
+  await button('确认导入').click();
+  await page.getByText('导入完成：新增 1 条').waitFor();
+  const added = (await admin.get('/v1/people')).people.filter((p) => p.name.startsWith('丁'));
+  assert.deepEqual(added.map((p) => [p.name, p.phone, p.roles]), [['丁文秀', '13600000001', ['grid_worker']]]);
+
+  await choose('补充.csv', csv(top.join(), worker('丁小山', '网格员', '13600000003').join()));
+  await page.getByRole('row', { name: /丁小山.*136 0000 0003/ }).waitFor();
 });

@@ -87,6 +87,7 @@ test('400 villages and 5,000 people come from workbooks, and a volunteer who sca
 
   await press('导入名单');
   await counted(field('选择名单文件').setInputFiles(peopleBook()));
+  await press('全部读取');
   await pick(/^联络号/, '电话');
   await pick(/^护村队员/, '志愿者');
   await clerk.getByText('将新增 5000 条，修改 0 条。').waitFor();

@@ -190,13 +190,19 @@ func (k Kind) check(ctx context.Context, r *reader, by alerts.Subject, file []by
 	if len(c.preview.Missing) > 0 {
 		return c, nil
 	}
-	if c.plan, err = k.Plan(ctx, &Input{By: by, Rows: list.Rows, Choices: choices, Words: c.words}); err != nil {
+	rows, refused, open := list.ofChosenSheets(c.words)
+	if c.plan, err = k.Plan(ctx, &Input{By: by, Rows: rows, Choices: choices, Words: c.words}); err != nil {
 		return nil, err
 	}
 	p := c.preview
-	p.Rows, p.Notes = slices.Concat(list.refused, c.plan.Rows), append(p.Notes, c.plan.Notes...)
+	p.Rows, p.Notes = slices.Concat(refused, c.plan.Rows), append(p.Notes, c.plan.Notes...)
 	if len(p.Rows) == 0 {
 		return nil, alerts.Mistakef("名单是空的：表头下面没有内容。", "the list is empty")
+	}
+	for n, row := range p.Rows {
+		if open && (row.Outcome == api.RowAdded || row.Outcome == api.RowChanged) {
+			p.Rows[n].Warnings = append(row.Warnings, alerts.Textf("还没有选定读取哪些工作表，请核对这一行是不是旧的。", "the sheets to read were not chosen; check that this row is current"))
+		}
 	}
 	c.words.describe(p)
 	p.NewStreets = c.plan.NewStreets

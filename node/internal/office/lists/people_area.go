@@ -21,7 +21,7 @@ func (pl *planner) readAreas(e *entry) (ids []string, err error) {
 	} else if grids != "" && grids != text {
 		e.note("已经填了范围，网格“%.40s”不起作用。", "the row has an area, so the grid %.40q is not used", grids)
 	}
-	names := pl.areaNames(cmp.Or(text, pl.forAll[colArea]))
+	names := pl.areas.names(cmp.Or(text, pl.forAll[colArea]))
 	if len(names) > maxGrants {
 		return nil, alerts.Mistakef("一个人最多 %d 个范围。管整个乡镇的，请写乡镇的名称。", "a person has at most %d areas; for a whole township, write its name", maxGrants)
 	}
@@ -38,16 +38,16 @@ func (pl *planner) readAreas(e *entry) (ids []string, err error) {
 
 var betweenAreas = regexp.MustCompile(`\s*[、,;/|]\s*`)
 
-// areaNames returns the names in a cell. A blank may also pad one name, or follow its township.
-func (pl *planner) areaNames(cell string) (names []string) {
+// names returns the names in a cell. A blank may also pad one name, or follow its township.
+func (x *places) names(cell string) (names []string) {
 	if cell == "" {
 		return nil
 	}
-	if _, isID := pl.areas.byID[cell]; isID || len(pl.areas.byStem[villageStem(cell)]) > 0 {
+	if _, isID := x.byID[cell]; isID || len(x.byStem[villageStem(cell)]) > 0 {
 		return []string{cell}
 	}
 	noVillage := func(word string) bool {
-		return slices.Contains(pl.areas.townships, word) || len(pl.areas.find(word, "", "")) == 0
+		return slices.Contains(x.townships, word) || len(x.find(word, "", "")) == 0
 	}
 	for _, name := range betweenAreas.Split(sheet.Narrow(cell), -1) {
 		if words := strings.Fields(name); slices.ContainsFunc(words, noVillage) {
@@ -74,7 +74,7 @@ func (pl *planner) findArea(e *entry, name string) (string, error) {
 }
 
 func (pl *planner) readGrids(e *entry) (ids []string) {
-	for _, name := range pl.areaNames(e.cell(colGrid)) {
+	for _, name := range pl.areas.names(e.cell(colGrid)) {
 		if id := pl.findGrid(e, name); id != "" {
 			addOnce(&ids, id)
 		} else {

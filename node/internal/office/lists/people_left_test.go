@@ -50,7 +50,7 @@ func TestAListEndsNobodyButSaysWhoHasLeft(t *testing.T) {
 		o.bring("姓名,村,职务,电话\n赵春梅,辛屯,网格员,13800138101\n钱大海,辛屯,网格员,\n孙立军,辛屯,网格员,\n李建国,辛屯,网格员,\n")
 		o.end("孙立军")
 		p := o.bring(o.workbook("在职\n姓名,村,职务\n周建华,辛屯,网格员",
-			"已离职人员\n姓名,村,职务,电话\n赵春梅,张永,辅警,13800138101\n钱大海,辛屯,辅警\n孙立军,辛屯,网格员\n李建国,张永,网格员\n吴秀英,辛屯,网格员"))
+			"已离职人员\n姓名,村,职务,电话\n赵春梅,张永,辅警,13800138101\n钱大海,辛屯,辅警\n孙立军,辛屯,网格员\n李建国,张永,网格员\n吴秀英,辛屯,网格员"), answers("*", "read"))
 		o.counts(p, api.ListCounts{Added: 1, Skipped: 5, Warned: 2})
 		o.says(p, "赵春梅 skipped !辛屯村站的赵春梅仍在册", "钱大海 skipped !", "点“停用此人”")
 		o.has("赵春梅", "xinzhuang 13800138101 grid_worker")

@@ -87,7 +87,8 @@ func (pl *planner) match(e *entry) error {
 			"somebody of this name or number was ended, and a list lets nobody back in; add another person singly")}
 	}
 	if k := slices.IndexFunc(sharing, func(k *known) bool { return personKey(k.contact.Name) == name }); k >= 0 {
-		return pl.livesElsewhere(sharing[k])
+		e.known = sharing[k] // of another village, which serveVillages looks at
+		return nil
 	}
 	if len(namesakes) > 0 {
 		e.warn("这里已有一个同名的人（电话尾号 %s），本行按另一个人新增。如果只是换了号码，请在“人员”里改电话。",
@@ -96,11 +97,6 @@ func (pl *planner) match(e *entry) error {
 		e.warn("这个电话已登记在%s名下，本行按另一个人新增。", "%s has this number already, and this row adds another person", sharing[0].contact.Name)
 	}
 	return nil
-}
-
-func (pl *planner) livesElsewhere(k *known) error {
-	return alerts.Mistakef("此人已登记在%s。名单不调动人员：请先在“人员”里改所属站点，或者把本行改回去。",
-		"this person belongs to %s; a list moves nobody: change the person's station first, or correct the row", pl.homes.label(string(k.Home)))
 }
 
 func among[T any](all []T, keep func(T) bool) []T {

@@ -108,6 +108,8 @@ func (pl *planner) noteUnrung(entries []*entry, changes map[alerts.StationID][]a
 
 // readAll returns an entry for each person, and for each row that is left out.
 func (pl *planner) readAll(ctx context.Context) (entries []*entry) {
+	var all []*entry
+	firsts := map[[2]string]*entry{}
 	for _, row := range pl.underHeadings(pl.rows) {
 		if ctx.Err() != nil {
 			return nil
@@ -116,7 +118,14 @@ func (pl *planner) readAll(ctx context.Context) (entries []*entry) {
 		for _, column := range []string{colArea, colUntil} {
 			pl.filledIn[column] = pl.filledIn[column] || e.cell(column) != ""
 		}
-		errs := pl.read(e)
+		e.errs, all = pl.read(e), append(all, e)
+		pl.joinRows(e, firsts)
+	}
+	for _, e := range all {
+		errs := e.errs
+		if len(errs) == 0 {
+			errs = among([]error{pl.serveVillages(e)}, func(err error) bool { return err != nil })
+		}
 		if first := pl.ofKnown[e.known]; len(errs) > 0 && e.known != nil {
 			// Applied without this row, the person's other rows would take away the roles that it names.
 			if first == nil {
@@ -230,8 +239,6 @@ func (pl *planner) earlier(e *entry) (*entry, error) {
 	switch other := pl.newPhones[e.phone]; {
 	case other == nil && e.phone != "":
 		pl.newPhones[e.phone] = e
-	case other != nil && personKey(other.name) == at.name:
-		return nil, alerts.Mistakef("此人在%s属于%s。一个人只能属于一个村或站点。", "%s has this person in %s; a person has one station", other.at(), other.out.Where)
 	case other != nil:
 		e.warn("电话和%s的%s相同。", "%s (%s) has the same number", other.at(), other.name)
 	}

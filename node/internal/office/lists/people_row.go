@@ -2,6 +2,7 @@ package lists
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -38,7 +39,11 @@ type entry struct {
 
 	name, phone string
 	home        alerts.StationID
-	township    string // of home
+	township    string   // of home
+	villages    []string // that the row names; the first is usually home
+	several     bool     // the list has the person in several villages
+	first       *entry   // the first row with this name and number
+	errs        []error
 	wishes      []wish
 	skills      []string
 	newStreets  []*alerts.Area
@@ -144,7 +149,28 @@ func (pl *planner) readName(e *entry) (err error) {
 	return nil
 }
 
+// askPhone asks which of several columns is the person's own number. The answer is remembered for these headers together, since
+// 联系电话 is a relative's number in one list and the only one in the next.
+func (pl *planner) askPhone(e *entry) {
+	headers := slices.Sorted(maps.Keys(e.row.Numbers))
+	options := pl.words.options[api.AskPhone] // those of other sheets
+	for _, header := range headers {
+		addOnce(&options, place{id: header, name: header}.coded())
+	}
+	pl.words.Offer(api.AskPhone, options)
+	means := pl.words.Meaning(Question{Column: api.AskPhone, Word: strings.Join(headers, "、")})
+	if number, found := e.row.Numbers[means]; found || means == api.NoMeaning {
+		e.row.Cells = maps.Clone(e.row.Cells)
+		e.row.Cells[colPhone] = number
+	} else {
+		e.warn("还没有选定“%s”里哪一列是本人的电话，请核对号码。", "which of %q is the person's own number was not chosen; check the number", strings.Join(headers, "、"))
+	}
+}
+
 func (pl *planner) readPhone(e *entry) error {
+	if len(e.row.Numbers) > 0 {
+		pl.askPhone(e)
+	}
 	text := e.cell(colPhone)
 	if e.onlyPhone = text != "" || e.saysNone(colPhone); text == "" {
 		return nil

@@ -110,7 +110,6 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 		"a row twice": {
 			file: "姓名,村,角色\n赵春梅,辛屯,志愿者\n赵 春梅,辛屯村,志愿者\n", says: []string{"3 赵春梅 skipped"}, has: map[string]string{"赵春梅": "xinzhuang volunteer"},
 		},
-		"one person in two villages":  {file: "姓名,电话,村,角色\n赵春梅,13800138101,辛屯,志愿者\n赵春梅,13800138101,张永,志愿者\n", says: []string{"只能属于一个"}},
 		"an admin of one village":     {file: "姓名,村,角色,范围\n赵春梅,辛屯,管理员,辛屯村\n", says: []string{"管理员管全县"}},
 		"no role":                     {file: "姓名,村,角色\n赵春梅,辛屯,\n", says: []string{"没有填角色"}},
 		"an end before the beginning": {file: "姓名,村,角色,开始,截止\n赵春梅,辛屯,志愿者,2027-01-01,2026-01-01\n", says: []string{"早于开始日期"}},

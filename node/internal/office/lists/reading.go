@@ -1,12 +1,14 @@
 package lists
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"fmt"
 	"sync/atomic"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/sheet"
 )
@@ -48,6 +50,24 @@ func (r *reader) read(ctx context.Context, k Kind, file []byte, forAll, mapped m
 	r.last.Store(got)
 	r.expiry = time.AfterFunc(keepReading, r.forget)
 	return got, nil
+}
+
+// ofChosenSheets asks about each sheet of a workbook with several lists, and returns the rows of those that are not left out. A
+// sheet without an answer is read, as scripts expect, and open reports that there is one.
+func (r *reading) ofChosenSheets(w *Words) (rows []sheet.Row, refused []api.ListRow, open bool) {
+	if len(r.Rows) == 0 || r.Rows[0].Sheet == r.Rows[len(r.Rows)-1].Sheet {
+		return r.Rows, r.refused, false
+	}
+	w.Offer(api.AskSheet, []alerts.Coded{{ID: "read", Name: alerts.Text{Zh: "读取", En: "Read"}}})
+	others := w.option(api.AskSheet, cmp.Or(w.chosen[[2]string{api.AskSheet, "*"}], w.chosen[[2]string{"", "*"}]))
+	isRead := func(name string) bool {
+		means := w.Meaning(Question{Column: api.AskSheet, Word: name, Usual: others, Once: true})
+		open = open || means == ""
+		return means != api.NoMeaning
+	}
+	rows = among(r.Rows, func(row sheet.Row) bool { return isRead(row.Sheet) })
+	refused = among(r.refused, func(row api.ListRow) bool { return isRead(row.Sheet) })
+	return rows, refused, open
 }
 
 func (r *reader) forget() { r.last.Store(nil) }

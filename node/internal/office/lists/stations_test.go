@@ -55,6 +55,8 @@ func TestAnOfficesListOfVillages(t *testing.T) {
 		{"9,,半边村,116.5,", api.RowWrong, "经度和纬度都要有"},
 		{"10,,远方村,106.5,39.3", api.RowWrong, "公里"},
 		{"11,,曹家务乡派出所,116.572,39.296", api.RowAdded, "类型是派出所"},
+		{"12,,南营村,1.166133E+02,3.93125E+01", api.RowAdded, "116.61330, 39.31250"},
+		{"13,,北营村,1.17E+02,3.93E+01", api.RowWrong, "不是一个位置"},
 	}
 	file := "编号,所属乡镇,村名,经度,纬度\n"
 	for _, row := range rows {

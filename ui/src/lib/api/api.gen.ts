@@ -6213,7 +6213,7 @@ export interface ListPreview {
     [k: string]: Coded[] | null;
   };
   /**
-   * values that the county does not know yet
+   * values that the county does not know yet. Column sheet asks whether a sheet is read (the word * answers for all others), and column phone which header is the own number; while these are open, rows have a warning
    */
   questions: ListQuestion[];
   /**

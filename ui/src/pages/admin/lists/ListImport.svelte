@@ -85,6 +85,8 @@
   </fieldset>
   {#if list.preview && list.run}
     <ListOutcome run={list.run} preview={list.preview} {kind} check={() => list.check()} />
+  {:else if list.preview?.questions.some((q) => q.column === 'sheet' || q.column === 'phone')}
+    <p class="notice" role="status">{say('list.undecided')}</p>
   {:else if list.preview?.rows.length}
     <ListReview {list} preview={list.preview} {kind} {apply} />
   {/if}

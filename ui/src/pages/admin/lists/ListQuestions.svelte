@@ -18,15 +18,17 @@
   const unknownHeaders = $derived(preview.headers.filter((h) => list.askedHeaders.includes(h.header)));
   const knownHeaders = $derived(preview.headers.filter((h) => !list.askedHeaders.includes(h.header)));
   const words = $derived(new Map([...preview.questions, ...preview.meanings].map((q) => [keyOf(q), q])));
-  const asked = $derived(list.askedWords.flatMap((key) => words.get(key) ?? []));
-  const known = $derived(preview.meanings.filter((q) => !asked.includes(q)));
+  const allAsked = $derived(list.askedWords.flatMap((key) => words.get(key) ?? []));
+  const sheets = $derived(allAsked.filter((q) => q.column === 'sheet'));
+  const asked = $derived(allAsked.filter((q) => q.column !== 'sheet'));
+  const known = $derived(preview.meanings.filter((q) => !allAsked.includes(q)));
   const offered = $derived(forAll.filter((column) => preview.options[column]?.length));
   // svelte-ignore state_referenced_locally
   let showForAll = $state(Object.keys(list.answers.for_all).length > 0);
 
   const label = (column: string): string => codedWords(preview.columns, column);
   const meaning = (q: ListQuestion): string => list.answers.words.find((w) => keyOf(w) === keyOf(q))?.means ?? q.means ?? '';
-  const sayOr = (key: string, otherwise: string): string => (isKey(key) ? say(key) : otherwise);
+  const sayOr = (key: string, otherwise: string, values = {}): string => (isKey(key) ? say(key, values) : otherwise);
 </script>
 
 {#snippet options(all: Coded[] | null | undefined)}
@@ -51,7 +53,7 @@
   <div class="asks">
     {#each some as q (keyOf(q))}
       <label>
-        <span><strong>{q.word}</strong> <span class="quiet">{say('list.word.rows', { column: label(q.column), n: q.rows })}</span></span>
+        <span><strong>{q.word}</strong> <span class="quiet">{sayOr(`list.word.rows.${q.column}`, say('list.word.rows', { column: label(q.column), n: q.rows }), { n: q.rows })}</span></span>
         <select class:open={!meaning(q)} value={meaning(q)} onchange={(e) => list.setWord(q, e.currentTarget.value)}>
           <option value="" disabled>{say('list.word.open')}</option>
           <option value={noMeaning}>{sayOr(`list.word.none.${q.column}`, say('list.word.none'))}</option>
@@ -65,6 +67,13 @@
 
 {#if preview.missing?.length}
   <p class="notice" role="alert">{say('list.columns.missing', { names: preview.missing.map(label).join(say('list.comma')) })}</p>
+{/if}
+{#if sheets.length}
+  <section aria-label={say('list.sheets')}>
+    <h2>{say('list.sheets')}</h2>
+    <Paged all={sheets} size={wordsPerPage} children={questions} />
+    <button type="button" disabled={sheets.every(meaning)} onclick={() => list.setWord({ column: 'sheet', word: '*' }, 'read')}>{say(sheets.some(meaning) ? 'list.sheets.rest' : 'list.sheets.all')}</button>
+  </section>
 {/if}
 {#if unknownHeaders.length}
   <section aria-label={say('list.columns.unknown')}>

@@ -118,7 +118,7 @@ export class OpenList {
     this.#answer({ columns: { ...this.answers.columns, [header]: column } });
   }
 
-  setWord({ column, word }: ListQuestion, means: string): void {
+  setWord({ column, word }: Pick<ListQuestion, 'column' | 'word'>, means: string): void {
     const others = this.answers.words.filter((w) => keyOf(w) !== keyOf({ column, word }));
     this.#answer({ words: means ? [...others, { column, word, means }] : others });
   }
@@ -190,7 +190,7 @@ export class OpenList {
     if (p.confirm !== was?.confirm || p.counts.wrong !== was?.counts.wrong) this.accept = this.skipWrong = false;
     const headers = p.headers.filter((h) => !h.column).map((h) => h.header);
     this.askedHeaders = distinct([...this.askedHeaders, ...Object.keys(this.answers.columns), ...headers]);
-    this.askedWords = distinct([...this.askedWords, ...[...p.questions, ...this.answers.words].map(keyOf)]);
+    this.askedWords = distinct([...this.askedWords, ...[...p.questions, ...p.meanings.filter((q) => q.column === 'sheet'), ...this.answers.words].map(keyOf)]);
     [this.preview, this.trouble] = [p, undefined];
   }
 
