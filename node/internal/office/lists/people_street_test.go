@@ -43,15 +43,15 @@ func TestAListAddsItsNewStreetsWhenAsked(t *testing.T) {
 		o.addEastVillage()
 		c, before := api.ListChoices{SkipWrong: true}, len(o.County.Territory().Areas)
 		p := o.bring(file, c)
-		o.says(p, "上传这个村的边界", "不像街名")
-		if got := strings.Join(p.NewStreets, "、"); got != "东村第二网格 东街、东村第二网格 后街、辛屯村 东街" || len(o.County.Territory().Areas) != before {
+		o.says(p, "不像网格或街巷的名称")
+		if got := strings.Join(p.NewStreets, "、"); got != "东村第二网格 东街、东村第二网格 后街、辛屯村 东街、远方村 东街" || len(o.County.Territory().Areas) != before {
 			o.t.Errorf("offered %s, or added unasked", got)
 		}
 
 		c.AddStreets = true
 		o.bring(file, c)
 		ground := o.County.Territory()
-		if added := len(ground.Areas) - before; added != 3 {
+		if added := len(ground.Areas) - before; added != 4 {
 			o.t.Fatalf("%d streets were added", added)
 		}
 		street := ground.StreetCalled(ground.Area("dong"), "东街")
