@@ -20,7 +20,7 @@ func (pl *planner) readAreas(e *entry) (areas []wish, err error) {
 	} else if grids != "" && grids != text {
 		e.note("已经填了范围，网格“%.40s”不起作用。", "the row has an area, so the grid %.40q is not used", grids)
 	}
-	names := pl.areaNames(cmp.Or(text, pl.forAll[colArea]))
+	names := pl.areas.names(cmp.Or(text, pl.forAll[colArea]))
 	if len(names) > maxGrants {
 		return nil, alerts.Mistakef("一个人最多 %d 个范围。管整个乡镇的，请写乡镇的名称。", "a person has at most %d areas; for a whole township, write its name", maxGrants)
 	}
@@ -52,16 +52,16 @@ func (pl *planner) instead(e *entry, name string, village *alerts.Area) ([]wish,
 
 var betweenAreas = regexp.MustCompile(`\s*[、,;/|]\s*`)
 
-// areaNames returns the names in a cell. A blank may also pad one name, or follow its township.
-func (pl *planner) areaNames(cell string) (names []string) {
+// names returns the names in a cell. A blank may also pad one name, or follow its township.
+func (x *places) names(cell string) (names []string) {
 	if cell == "" {
 		return nil
 	}
-	if _, isID := pl.areas.byID[cell]; isID || len(pl.areas.byStem[villageStem(cell)]) > 0 {
+	if _, isID := x.byID[cell]; isID || len(x.byStem[villageStem(cell)]) > 0 {
 		return []string{cell}
 	}
 	noVillage := func(word string) bool {
-		return slices.Contains(pl.areas.townships, word) || len(pl.areas.find(word, "", "")) == 0
+		return slices.Contains(x.townships, word) || len(x.find(word, "", "")) == 0
 	}
 	for _, name := range betweenAreas.Split(sheet.Narrow(cell), -1) {
 		if words := strings.Fields(name); slices.ContainsFunc(words, noVillage) {
@@ -89,7 +89,7 @@ func (pl *planner) findArea(e *entry, name string) (string, error) {
 
 // readGrids offers to add the grids that the county lacks.
 func (pl *planner) readGrids(e *entry) (areas []wish, _ error) {
-	names := pl.areaNames(e.cell(colGrid))
+	names := pl.areas.names(e.cell(colGrid))
 	for _, name := range names[:min(len(names), maxGrants+1)] { // more are refused anyway
 		if id := pl.findGrid(e, name); id != "" || slices.Contains(countywideWords, name) {
 			addOnce(&areas, within(id))

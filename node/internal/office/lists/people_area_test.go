@@ -6,6 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/harness/roomtest"
 )
 
 // addEastVillage adds 东村 with three grids, and 远方村, which has no area. Neither has a box.
@@ -30,13 +31,14 @@ func TestGridsAsOfficesNumberThem(t *testing.T) {
 		for want, cells := range map[string]string{
 			"网格员（东村第二网格":  "二网格 第2网格 2号网格 网格02 网格二 2 东村二网格 第一、二网格",
 			"网格员（东村第十二网格": "12网格 东村第十二网格",
-			"辖区里没有网格":     "三网格 一二网格 二十网格 辛屯村二网格",
+			"!东村还没有网格":    "三网格 3 一二网格 二十网格",
+			"!辛屯村还没有网格":   "辛屯村二网格",
 		} {
 			for cell := range strings.FieldsSeq(cells) {
 				o.says(o.preview("姓名,村,职务,所属网格\n蒋文秀,东村,网格员,"+cell), want)
 			}
 		}
-		o.says(o.preview("姓名,村,职务,所属网格\n蒋文秀,辛屯,网格员,第十二网格"), "辖区里没有网格")
+		o.says(o.preview("姓名,村,职务,所属网格\n蒋文秀,辛屯,网格员,第十二网格"), "!辛屯村还没有网格")
 	})
 }
 
@@ -47,5 +49,38 @@ func TestAListWithARowForEachGrid(t *testing.T) {
 		o.counts(p, api.ListCounts{Added: 2})
 		o.has("蒋文秀", "dongcun 13800138301 grid_leader/dong-1 grid_leader/dong-2")
 		o.has("沈国栋", "dongcun 13800138302 grid_worker/dong-1")
+	})
+}
+
+func TestAnUnknownGridIsOfferedAndWidensNoRole(t *testing.T) {
+	const head = "姓名,村,职务,所属网格,街巷\n"
+	const file = head + "蒋文秀,远方村,网格员,远方村第一网格,\n沈国栋,远方村,信息员,1,东街\n"
+	inOffice(t, func(o *office) {
+		o.addEastVillage()
+		p := o.bring(file)
+		o.counts(p, api.ListCounts{Added: 2, Warned: 2})
+		o.has("蒋文秀", "yuanfang grid_worker/v:yuanfang")
+		if got := strings.Join(p.NewGrids, "、"); got != "远方村 远方村第一网格" || len(o.County.Territory().GridsIn(&alerts.Area{ID: "v:yuanfang"})) > 0 {
+			o.t.Errorf("offered %s, or added it unasked", got)
+		}
+
+		o.bring(file, api.ListChoices{AddStreets: true})
+		tree := o.County.Territory()
+		grid := tree.GridsIn(tree.Area("v:yuanfang"))[0]
+		if street := tree.StreetCalled(grid, "东街"); street == nil || street.Parent != grid.ID {
+			o.t.Errorf("the street is %+v", street)
+		}
+		o.counts(o.preview(file), api.ListCounts{Same: 2})
+		o.bring(head + "蒋文秀,远方村,网格员,第九网格,\n")
+		o.has("蒋文秀", "yuanfang grid_worker/"+grid.ID)
+
+		o.bring(head + "韩小满,辛屯,辅警,东村、远方村,\n")
+		o.has("韩小满", "xinzhuang auxiliary_police/dong auxiliary_police/v:yuanfang")
+		o.bring("姓名,村,职务,范围\n赵春梅,东村,网格员,河西片\n", api.ListChoices{Words: []api.ListWord{{Word: "河西片", Means: api.NoMeaning}}})
+		o.has("赵春梅", "dongcun grid_worker/dong")
+		o.says(o.preview(head+"钱大海,"+string(roomtest.Post)+",辅警,第三网格,\n"), "钱大海 wrong #不知道“第三网格”在哪个村")
+
+		o.cluster.beforeNames = []alerts.StationID{roomtest.Box}
+		o.says(o.preview(head+"钱大海,远方村,网格员,第三网格,\n孙立军,东村,网格员,第三网格,\n"), "钱大海 wrong #“远方村”还没有边界", "孙立军 added !没有网格“第三网格”，也不能添加")
 	})
 }

@@ -8,8 +8,10 @@
   const { list, preview, kind, apply }: { list: OpenList; preview: ListPreview; kind: string; apply: () => void } = $props();
 
   const notesShown = 4;
-  const streetsShown = 12;
-  const streets = $derived(preview.new_streets ?? []);
+  const areasShown = 12;
+  const { new_grids: grids = [], new_streets: streets = [] } = $derived(preview);
+  const areas = $derived([...grids, ...streets]);
+  const addWords = $derived(!grids.length ? 'list.streets.add' : streets.length ? 'list.areas.add' : 'list.grids.add');
   const { added, changed, losing, wrong } = $derived(preview.counts);
   /** An unknown skill is asked about too, but makes no row wrong. */
   const asking = $derived(preview.questions.some((q) => q.column !== 'skills'));
@@ -34,15 +36,15 @@
       {@render notes(preview.notes.slice(notesShown))}
     </details>
   {/if}
-  {#if streets.length}
+  {#if areas.length}
     <div>
       <label class="choice">
         <input type="checkbox" checked={list.addStreets} onchange={(e) => list.setAddStreets(e.currentTarget.checked)} />
-        {say('list.streets.add', { n: streets.length })}
+        {say(addWords, { grids: grids.length, n: streets.length })}
       </label>
-      <details open={streets.length <= streetsShown}>
+      <details open={areas.length <= areasShown}>
         <summary>{say('list.streets.check')}</summary>
-        <p class="quiet">{streets.join(say('list.comma'))}</p>
+        <p class="quiet">{areas.join(say('list.comma'))}</p>
       </details>
     </div>
   {/if}
