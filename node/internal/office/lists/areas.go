@@ -1,7 +1,6 @@
 package lists
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"slices"

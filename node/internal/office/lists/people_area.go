@@ -124,7 +124,13 @@ func (pl *planner) villageOf(e *entry, grid string) *alerts.Area {
 	if found := pl.areas.find(named, "", e.township); len(found) == 1 && t.IsVillage(t.Area(found[0].id)) {
 		return t.Area(found[0].id)
 	}
-	if own := t.VillageAround(pl.homeArea(e)); own != nil && slices.Contains(t.StationsOf(own), e.home) {
+	return pl.villageAt(e.home)
+}
+
+// villageAt returns the village whose own station this is, or nil: a post only stands in one.
+func (pl *planner) villageAt(station alerts.StationID) *alerts.Area {
+	t := pl.names.tree
+	if own := t.VillageAround(t.AreaOfStation(station, nil)); own != nil && slices.Contains(t.StationsOf(own), station) {
 		return own
 	}
 	return nil

@@ -129,7 +129,7 @@ func (pl *planner) serveVillages(e *entry) error {
 	e.wishes = among(e.wishes, func(w wish) bool { return w.hasArea })
 	for _, w := range unbounded {
 		for _, id := range e.villages {
-			area := villageCalled(pl.territory, pl.areas, pl.homes.byID[id])
+			area := pl.villageAt(alerts.StationID(id))
 			if area == nil {
 				return alerts.Mistakef("此人写在几个地方，而%s不是辖区里的村。请只写一个，把负责的村写在“范围”一列。",
 					"this person is listed in several places, and %s is no village of the territory; give one, and the villages in a column 范围", pl.homes.label(id))

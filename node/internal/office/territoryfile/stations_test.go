@@ -19,7 +19,7 @@ func TestListedVillagesWithoutAPlaceOrAnArea(t *testing.T) {
 	p := previewOf(t, c, fileOf(surveyed("西庄村", "131023102209", newVillage), surveyed("小营村", "131023102210", north), surveyed("辛屯村", "131023101201", xintun)), guessed)
 	lies(t, saved(t, p), newVillage, "全县 曹家务乡 西庄村")
 	lies(t, saved(t, p), north, "全县 小营村")
-	notes(t, p, "还有 2 个村不在辖区里，上报时选不到：后店村、前店村。")
+	notes(t, p, "还有 2 个村没有边界：后店村、前店村。")
 }
 
 // Converting would move a correct survey by hundreds of metres, for the sake of one pin.

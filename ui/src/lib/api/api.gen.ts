@@ -3654,6 +3654,34 @@ export interface CellView {
 export interface CellsResponse {
   cells: CellView[];
 }
+export interface ChangeAreaRequest {
+  /**
+   * accepts what the change takes away, which 409 takes_away lists
+   */
+  accept?: boolean;
+  /**
+   * id of the grid or street to rename or remove; absent: a new one
+   */
+  area?: string;
+  /**
+   * client-generated id; a retry with the same id makes no second change
+   */
+  id?: string;
+  /**
+   * of a new one
+   */
+  kind?: 'grid' | 'street';
+  name?: string;
+  /**
+   * id of the village or grid in which a new one lies
+   */
+  parent?: string;
+  remove?: boolean;
+  /**
+   * of the territory that was shown; if another is in force, the answer is 409
+   */
+  version: number;
+}
 export interface ChangeCellRequest {
   /**
    * a new name, or a cell of GET /v1/cells
@@ -6127,7 +6155,7 @@ export interface ListChoices {
    */
   accept?: boolean;
   /**
-   * add the preview's new_streets to the territory
+   * add the preview's new_grids and new_streets to the territory
    */
   add_streets?: boolean;
   /**
@@ -6226,6 +6254,10 @@ export interface ListPreview {
    * required columns that no header stands for
    */
   missing?: string[];
+  /**
+   * grids of people that the territory lacks, each after the name of its village; add_streets adds them
+   */
+  new_grids?: string[];
   /**
    * streets of informants that the territory lacks, each after the name of its grid; add_streets adds them
    */
