@@ -2986,6 +2986,10 @@ export interface SimilarIncident {
 export interface AreasResponse {
   areas: NamedArea[];
   /**
+   * the villages in which the caller works; her small matters belong to the first
+   */
+  own?: string[];
+  /**
    * of the territory
    */
   version: number;
@@ -4801,6 +4805,10 @@ export interface GoOnRequest {
     | ['sms' | 'call' | 'line', 'sms' | 'call' | 'line', 'sms' | 'call' | 'line'];
 }
 export interface Grid {
+  /**
+   * a village of which only the position is known; its radius is a guess
+   */
+  borderless?: boolean;
   id: string;
   name: string;
   place: Point;

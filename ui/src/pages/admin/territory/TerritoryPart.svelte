@@ -19,7 +19,8 @@
   let trouble = $state('');
   const step = $derived(change.step);
   const overlay = $derived(change.checked && proposalOf(change.checked.preview));
-  const counts = $derived({ grids: county.grids.grids.length, drawn: county.grids.grids.filter((g) => county.grids.outlines.some((o) => o.id === g.id)).length, marks: county.grids.landmarks.length });
+  const outlined = $derived(new Set(county.grids.outlines.map((o) => o.id)));
+  const counts = $derived({ grids: county.grids.grids.length, drawn: county.grids.grids.filter((g) => outlined.has(g.id)).length, marks: county.grids.landmarks.length });
 
   onDestroy(() => change.close());
 

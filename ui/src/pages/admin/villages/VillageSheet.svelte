@@ -32,7 +32,7 @@
 
   const kinds = ['village', 'enterprise', 'school', 'hospital', 'checkpoint', 'market', 'police_post', 'township_centre', 'county_centre', 'mobile'] as const;
   const written = (p: Point | undefined): string => (p ? `${p.lon.toFixed(6)},${p.lat.toFixed(6)}` : '');
-  const fieldsOf = (s: { name?: string; township?: string; kind?: (typeof kinds)[number]; place?: Point | undefined } | undefined) => ({
+  const fieldsOf = (s: { name?: string; township?: string; kind?: string; place?: Point | undefined } | undefined) => ({
     name: s?.name ?? '',
     township: s?.township ?? '',
     kind: s?.kind ?? 'village',
