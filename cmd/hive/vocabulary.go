@@ -107,6 +107,18 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 			v.areas = append(v.areas, choice{id: f.Properties.ID, name: f.Properties.Name})
 		}
 	}
+	var tree struct {
+		Areas []struct{ ID, Name, Parent string }
+	}
+	if c.get(ctx, "/v1/areas", &tree) == nil { // an older station has only its territory
+		v.areas = nil
+		for _, a := range tree.Areas {
+			v.areas = append(v.areas, choice{id: a.ID, name: a.Name})
+		}
+		for k, a := range tree.Areas {
+			v.areas[k].township = nameOf(v.areas, a.Parent)
+		}
+	}
 	var rules api.RulesResponse
 	if err := c.get(ctx, "/v1/rules", &rules); err != nil {
 		return v, err

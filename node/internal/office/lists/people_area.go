@@ -101,7 +101,7 @@ func (pl *planner) readGrids(e *entry) (areas []wish, _ error) {
 			e.warn("没有网格“%.40s”，也不能添加：%s", "there is no grid %.40q, and it cannot be added: %s", name, err)
 			continue
 		}
-		pl.offerArea(e, grid)
+		pl.offerArea(e, grid, village)
 		if pl.addAreas {
 			e.note("在%s添加网格“%s”。", "%s gets the new grid %q", village.Name, grid.Name)
 			addOnce(&areas, within(grid.ID))
@@ -136,10 +136,16 @@ func (pl *planner) villageAt(station alerts.StationID) *alerts.Area {
 	return nil
 }
 
-func (pl *planner) offerArea(e *entry, a *alerts.Area) {
+// offerArea notes a draft in the village around in, after the new grid that it may lie in.
+func (pl *planner) offerArea(e *entry, a, in *alerts.Area) {
+	for _, up := range pl.names.drafts {
+		if up.ID == a.Parent {
+			addOnce(&e.newAreas, up)
+		}
+	}
 	addOnce(&e.newAreas, a)
-	village := pl.names.tree.VillageAround(a).Name
-	pl.areas.labels[a.ID] = villageName(village) + strings.TrimPrefix(a.Name, villageName(village))
+	village := villageName(pl.names.tree.VillageAround(in).Name)
+	pl.areas.labels[a.ID] = village + strings.TrimPrefix(a.Name, village)
 }
 
 // collectAreas gathers the new grids and streets of the rows that are imported. The plan names each after the area that it lies in.

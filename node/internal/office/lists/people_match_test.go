@@ -110,6 +110,6 @@ func TestAListRestoresNoSingleRole(t *testing.T) {
 func TestAMergedRowKeepsItsNotesAndWarnings(t *testing.T) {
 	inOffice(t, func(o *office) {
 		p := o.preview("姓名,村,角色,所属网格,备注\n赵春梅,辛屯,志愿者,,\n赵春梅,辛屯,网格员,河西片,已辞职\n")
-		o.says(p, "已合并", "!备注里写着“辞职”", "#辖区里没有网格“河西片”")
+		o.says(p, "已合并", "!备注里写着“辞职”", "!辛屯村还没有网格“河西片”")
 	})
 }

@@ -96,7 +96,7 @@ func TestListsAsOfficesKeepThem(t *testing.T) {
 		"群众 alone": {file: "姓名,身份,村\n赵春梅,群众,辛屯\n", says: []string{"不会收到报警"}, has: map[string]string{"赵春梅": "xinzhuang reporter"}},
 		"an office's own headers, numbers and months": {
 			file: "编号,网格员姓名,移动电话,所属网格,职务,开始,截止\n1,赵春梅,13800138101,辛屯村第一网格,专职网格员,2021.03,2027.06\n2,钱大海,,张永村,网格长兼调解员,,长期\n",
-			has: map[string]string{"赵春梅": "xinzhuang 13800138101 grid_worker//2027-06-30/2021-03-01",
+			has: map[string]string{"赵春梅": "xinzhuang 13800138101 grid_worker/xinzhuang/2027-06-30/2021-03-01",
 				"钱大海": "zhangyong grid_leader/zhangyong mediator/zhangyong"},
 		},
 		"places as people write them": {

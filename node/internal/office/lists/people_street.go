@@ -73,7 +73,7 @@ func (pl *planner) findStreet(e *entry, name, area string) string {
 		e.warn("%s没有“%.40s”这条街，这一格不起作用。%s", "%s has no street %.40q, so that cell is not used; %s", e.out.Where, name, err)
 		return ""
 	}
-	pl.offerArea(e, street)
+	pl.offerArea(e, street, in)
 	if !pl.addAreas {
 		e.warn("%s没有“%.40s”这条街。不同时添加的话，这一格不起作用。", "%s has no street %.40q; unless it is added with the list, that cell is not used", e.out.Where, name)
 		return ""
