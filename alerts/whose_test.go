@@ -50,7 +50,7 @@ func TestTheStationsOfAPlacesVillage(t *testing.T) {
 		{ID: "estate", Name: "鑫苑社区", Kind: Village, Place: at(116.496)}, {ID: "school", Name: "后街村小学", Kind: School, Place: at(116.501)},
 		{ID: "hall", Name: "村委会", Kind: Village, Place: at(116.6)}, {ID: "far", Name: "远方村", Kind: Village, Place: at(116.7)},
 	}
-	for lon, want := range map[float64]string{116.497: "[main east]", 116.496: "[estate]", 116.601: "[hall]", 116.71: "[far]", 116.73: "[]"} {
+	for lon, want := range map[float64]string{116.497: "[main east]", 116.496: "[estate]", 116.601: "[hall]", 116.71: "[far]", 116.73: "[far]", 116.77: "[]"} {
 		if got := fmt.Sprint(streetGround().HomesOf(Place{Point: at(lon)}, listed)); got != want {
 			t.Errorf("at %v: %s, want %s", lon, got, want)
 		}

@@ -238,7 +238,7 @@ func (c *County) completeList(stations []alerts.ListedStation) ([]alerts.ListedS
 
 // ListCanChange says why the county cannot record a list of stations yet; nil: it can.
 func (c *County) ListCanChange() error {
-	names := c.olderThan(alerts.FormatOffice)
+	names := c.namesOf(c.peer.StationsBelowFormat(alerts.FormatOffice))
 	if len(names) == 0 {
 		return nil
 	}
@@ -247,11 +247,9 @@ func (c *County) ListCanChange() error {
 		alerts.SomeStations(names))
 }
 
-// olderThan returns the names of the stations that do not know a format.
-func (c *County) olderThan(format uint64) (names []string) {
-	older := c.peer.StationsBelowFormat(format)
+func (c *County) namesOf(stations []alerts.StationID) (names []string) {
 	for _, s := range c.Stations() {
-		if slices.Contains(older, s.ID) {
+		if slices.Contains(stations, s.ID) {
 			names = append(names, s.Name)
 		}
 	}

@@ -77,7 +77,7 @@ func (c *County) MayName(t *alerts.Territory, areas ...string) error {
 		if a == nil || a.Bordered() || !a.Unbordered() && (t != c.Territory() || c.tree.Load().stored.Area(id) != nil) {
 			continue
 		}
-		if older := c.olderThan(alerts.FormatNames); len(older) > 0 {
+		if older := c.namesOf(c.peer.StationsBelowFormat(alerts.FormatNames)); len(older) > 0 {
 			return alerts.Mistakef("“%s”还没有边界，而%s还在用旧版程序，不认识没有边界的区域。请先升级这些站点，或先上传边界",
 				"%s has no border, and %s run an older program, which does not know such areas: upgrade them first, or upload the border", a.Name, alerts.SomeStations(older))
 		}

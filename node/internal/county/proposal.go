@@ -156,14 +156,8 @@ func (c *County) nextRules(text []byte) (*Proposal, error) {
 
 // olderCannotRead is the Chinese refusal of rules that have something which these stations cannot read.
 func (c *County) olderCannotRead(older []alerts.StationID, what string) string {
-	var names []string
-	for _, s := range c.Stations() {
-		if slices.Contains(older, s.ID) {
-			names = append(names, s.Name)
-		}
-	}
 	return fmt.Sprintf("没有保存：%d 个站点（%s）的程序较旧，读不懂%s，会继续用原来的规则。请先不用这些设置，或先升级这些站点",
-		len(older), strings.Join(names, "、"), what)
+		len(older), strings.Join(c.namesOf(older), "、"), what)
 }
 
 // olderProgramsMisread says why stations with a program before FormatAttachments would read these rules differently,

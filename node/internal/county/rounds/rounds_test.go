@@ -12,6 +12,14 @@ import (
 // 新村 lies on the grounds of a centre.
 func county() County {
 	at := func(east float64) *alerts.Point { return &alerts.Point{Lon: 116 + east, Lat: 39} }
+	village := func(id alerts.StationID, name string, p *alerts.Point) alerts.ListedStation {
+		return alerts.ListedStation{ID: id, Name: name, Kind: alerts.Village, Township: "联合镇", Place: p}
+	}
+	listed := []alerts.ListedStation{
+		{ID: "centre", Name: "综治中心", Kind: alerts.TownshipOffice, Township: "联合镇", Place: at(0.101)},
+		{ID: "post", Kind: alerts.PolicePost, Township: "联合镇", Place: at(0.3)},
+		village("dong", "东村站", at(0)), village("xi", "西村", at(-0.05)), village("xin", "新村", at(0.1)), village("wu", "无址村", nil),
+	}
 	t := alerts.Territory{Areas: []alerts.Area{
 		{ID: "town", Name: "联合镇", Kind: alerts.AreaTownship},
 		{ID: "east", Name: "东村", Kind: alerts.AreaVillage, Parent: "town"},
@@ -21,19 +29,12 @@ func county() County {
 		{ID: "centre", Name: "综治中心", Kind: alerts.AreaGrid, Parent: "town", Centre: at(0.101), Radius: 400},
 		{ID: "other", Name: "河北乡", Kind: alerts.AreaTownship},
 		{ID: "far", Name: "远村", Kind: alerts.AreaGrid, Parent: "other", Centre: at(0.3), Radius: 400},
-	}}.Indexed()
-	village := func(id alerts.StationID, name string, p *alerts.Point) alerts.ListedStation {
-		return alerts.ListedStation{ID: id, Name: name, Kind: alerts.Village, Township: "联合镇", Place: p}
-	}
+	}}.Indexed().WithStations(listed)
 	person := func(id alerts.PersonID, role alerts.Role, home alerts.StationID, area string) alerts.Person {
 		bounds := alerts.BoundsOf([]alerts.Grant{{Role: role, Area: area}}, t)
 		return alerts.Person{ID: id, Roles: []alerts.Role{role}, Home: home, Grids: strings.Fields(area), Bounds: bounds}
 	}
-	return County{t, []alerts.ListedStation{
-		{ID: "centre", Name: "综治中心", Kind: alerts.TownshipOffice, Township: "联合镇", Place: at(0.101)},
-		{ID: "post", Kind: alerts.PolicePost, Township: "联合镇", Place: at(0.3)},
-		village("dong", "东村站", at(0)), village("xi", "西村", at(-0.05)), village("xin", "新村", at(0.1)), village("wu", "无址村", nil),
-	}, []alerts.Person{
+	return County{t, listed, []alerts.Person{
 		person("zhou", alerts.GridWorker, "dong", "e1"), person("ma", alerts.GridWorker, "dong", "e2"), person("cadre", alerts.VillageCadre, "dong", ""),
 		person("wu", alerts.GridWorker, "xi", ""), person("sun", alerts.GridWorker, "xin", ""),
 		person("chen", alerts.AuxiliaryPolice, "post", "west"), person("liu", alerts.AuxiliaryPolice, "post", ""),

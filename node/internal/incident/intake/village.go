@@ -61,38 +61,57 @@ func (in Intake) villageOf(b alerts.Raised, from api.StationInfo) (found alerts.
 // inOwnVillage returns the place of a small matter, with the village to which it belongs whatever the reporter's position says.
 //
 // A worker writes up her own village's matters wherever she stands, unless she names another. Anybody else's position counts if a
-// border holds it; otherwise the village that he names, or whose code he scanned, is a better guess than the nearest.
+// border holds it; otherwise the village that he names, or his own if it is close, is a better guess than the nearest.
 func (in Intake) inOwnVillage(by alerts.Subject, home api.StationInfo, r Report, p alerts.Place) alerts.Place {
 	t := in.station.Territory()
-	var here *alerts.Area
-	if p.Point != nil {
-		here = t.VillageAround(t.AreaOf(alerts.Place{Point: p.Point}))
-	}
-	own := ownVillages(t, by)
-	works := len(own) > 0
-	village := t.VillageAround(t.Area(p.Grid))
-	if p.Grid == "" && p.Point != nil && r.FoundDuring == "" && (works || !t.IsVillage(here) || !here.Bordered()) {
-		if !works && home.Kind == alerts.Village {
-			own = []*alerts.Area{t.VillageAround(t.AreaOfStation(home.ID, nil))}
+	here, own := t.VillageAround(t.AreaOf(alerts.Place{Point: p.Point})), ownVillages(t, by)
+	namedOr := func(other *alerts.Area) *alerts.Area {
+		if named := t.VillageAround(villageNamed(t, p.Words, *p.Point)); t.IsVillage(named) {
+			return named
 		}
-		if village = t.VillageAround(villageNamed(t, p.Words, *p.Point)); !t.IsVillage(village) && len(own) > 0 && !slices.Contains(own, here) {
+		return other
+	}
+	village := t.VillageAround(t.Area(p.Grid))
+	switch {
+	case p.Grid != "" || r.FoundDuring != "":
+	case p.Point == nil:
+		if len(own) > 0 && home.Kind != alerts.Village {
 			village = own[0]
 		}
-		if t.IsVillage(village) && village != here && (works || !village.Bordered()) {
-			p.Grid = village.ID
+	case len(own) > 0:
+		village = namedOr(own[max(0, slices.Index(own, here))])
+	case !t.IsVillage(here) || here.Unbordered():
+		v := villageWith(t, home.ID)
+		if t.IsVillage(here) && (v == nil || !reaches(v, *p.Point) || *here.Centre == *p.Point) { // he has gone there, or chosen it
+			v = here
 		}
-	} else if p.Grid == "" && p.Point == nil && works && r.FoundDuring == "" && home.Kind != alerts.Village {
-		p.Grid = own[0].ID
+		if v = namedOr(v); v.Unbordered() || here.Unbordered() {
+			village = v
+		}
 	}
-	if works && p.Point != nil && village != nil && village != here && village.Centre != nil &&
-		(t.IsVillage(here) || village.Centre.Distance(*p.Point) > village.Radius+fields) {
+	if village == nil || village == here {
+		return p
+	}
+	p.Grid = cmp.Or(p.Grid, village.ID)
+	if len(own) > 0 && p.Point != nil && village.Centre != nil && (t.IsVillage(here) || !reaches(village, *p.Point)) {
 		p.Point, p.Radius = nil, 0 // where she stands is not where it is
 	}
 	return p
 }
 
-// fields is how far outside her village, in metres, a worker may stand at one of its matters.
-const fields = 2_000
+// villageWith returns the village whose station this is, or nil.
+func villageWith(t *alerts.Territory, station alerts.StationID) *alerts.Area {
+	if v := t.VillageAround(t.AreaOfStation(station, nil)); v != nil && slices.Contains(t.StationsOf(v), station) {
+		return v
+	}
+	return nil
+}
+
+// reaches reports whether p may lie in the fields of a village.
+func reaches(village *alerts.Area, p alerts.Point) bool {
+	const fields = 2_000 // metres
+	return village.Centre == nil || village.Centre.Distance(p) <= village.Radius+fields
+}
 
 // ownVillages returns the villages of somebody who works in them: that of her home, and those of her grids.
 func ownVillages(t *alerts.Territory, by alerts.Subject) (out []*alerts.Area) {
@@ -104,10 +123,8 @@ func ownVillages(t *alerts.Territory, by alerts.Subject) (out []*alerts.Area) {
 			out = append(out, v)
 		}
 	}
-	if v := t.VillageAround(t.AreaOfStation(by.Home, nil)); v != nil && slices.Contains(t.StationsOf(v), by.Home) {
-		if len(out) == 0 || slices.Contains(out, v) {
-			out = slices.Insert(out, 0, v)
-		}
+	if v := villageWith(t, by.Home); v != nil && (len(out) == 0 || slices.Contains(out, v)) {
+		out = slices.Insert(out, 0, v)
 	}
 	return out
 }

@@ -25,14 +25,18 @@ func (*townStation) Planned() []api.StationInfo {
 	return []api.StationInfo{{ID: "xi", Name: "西村", Kind: alerts.Village, Place: westEnd}, {ID: "xinyuan", Name: "鑫苑社区", Kind: alerts.Village, Place: estate}}
 }
 
-func (*townStation) Territory() *alerts.Territory {
+func (s *townStation) Territory() *alerts.Territory {
+	var listed []alerts.ListedStation
+	for _, st := range append(s.Stations(), s.Planned()...) {
+		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Place: st.Place})
+	}
 	return alerts.Territory{Areas: []alerts.Area{
 		{ID: "v", Name: "辛屯村", Kind: alerts.AreaVillage, Centre: xintun.Place, Radius: 900},
 		{ID: "g1", Name: "一网格", Kind: alerts.AreaGrid, Parent: "v", Centre: xintun.Place, Radius: 300},
 		{ID: "g2", Name: "二网格", Kind: alerts.AreaGrid, Parent: "v", Centre: secondGrid, Radius: 200},
 		{ID: "east", Name: "东街", Kind: alerts.AreaStreet, Parent: "g2", Centre: secondGrid, Radius: 50},
 		{ID: "west", Name: "西村", Kind: alerts.AreaGrid, Centre: westEnd, Radius: 400},
-	}}.Indexed()
+	}}.Indexed().WithStations(listed)
 }
 
 func (*townStation) People() []alerts.Person {
@@ -66,9 +70,10 @@ func TestWhoseVillageAReportIs(t *testing.T) {
 		want  string // its home, its place, and what is added
 	}{
 		"a call for a village without a box": {desk, alerts.Place{Point: westEnd, Words: "3号"}, false, "xi; 3号; <nil>"},
-		"for one that is only in the list":   {desk, alerts.Place{Point: estate, Words: "3号"}, false, "xinyuan; 鑫苑社区 3号; <nil>"},
+		"for one that is only in the list":   {desk, alerts.Place{Point: estate, Words: "3号"}, false, "xinyuan; 3号; <nil>"},
 		"her own, without a position":        {atPost, alerts.Place{}, false, "xi; 西村; <nil>"},
 		"her own, in the fields":             {atPost, alerts.Place{Point: &alerts.Point{Lon: 116.452, Lat: 39.32}}, false, "xi; ; <nil>"},
+		"far from her own":                   {atPost, alerts.Place{Point: &alerts.Point{Lon: 116.435, Lat: 39.32}}, false, "xinyuan; ; <nil>"},
 		"her own, at the neighbours' box":    {atBox, alerts.Place{Point: westEnd}, false, "; ; &{西村 [xi] [] false}"},
 		"in the second grid":                 {desk, alerts.Place{Point: secondGrid}, false, "xintun; ; &{二网格 [xintun] [ma] false}"},
 		"in a street of the second grid":     {kiosk, alerts.Place{Words: "东街"}, false, "; 东街; &{二网格 [xintun] [ma] false}"},

@@ -11,10 +11,10 @@ import (
 // Field decides whose position a phone shows. The station that sends a position and the one that shows it both ask. It serves
 // one tick.
 type Field struct {
-	rules   *alerts.Rules
-	outlook *Outlook
-	alarms  []fieldAlarm
-	people  map[alerts.PersonID]alerts.Subject
+	rules  *alerts.Rules
+	views  *Views
+	alarms []fieldAlarm
+	people map[alerts.PersonID]alerts.Subject
 }
 
 type fieldAlarm struct {
@@ -25,7 +25,7 @@ type fieldAlarm struct {
 
 // FieldOf returns the field of the open alarms. followed are the cells whose records this station has.
 func (v *Views) FieldOf(open []*alerts.Incident, followed []alerts.CellID) *Field {
-	f := &Field{rules: v.station.Rules(), outlook: &Outlook{views: v}, people: map[alerts.PersonID]alerts.Subject{}}
+	f := &Field{rules: v.station.Rules(), views: v, people: map[alerts.PersonID]alerts.Subject{}}
 	for _, i := range open {
 		if !i.AlarmOpen() {
 			continue
@@ -44,7 +44,7 @@ func (v *Views) FieldOf(open []*alerts.Incident, followed []alerts.CellID) *Fiel
 func (f *Field) subject(id alerts.PersonID) alerts.Subject {
 	who, known := f.people[id]
 	if !known {
-		p, _ := f.outlook.views.station.Person(id)
+		p, _ := f.views.station.Person(id)
 		who = alerts.Subject{Person: id, Roles: p.Roles, Home: p.Home, Grids: p.Grids, Bounds: p.Bounds}
 		f.people[id] = who
 	}
@@ -90,7 +90,7 @@ func (f *Field) SightOf(p api.Participant) *Sight {
 	who := f.subject(p.Person)
 	s, police := &Sight{field: f, viewer: p.Person}, IsPolice(who)
 	if p.OnDuty {
-		s.police = f.outlook.views.OutlookOf(who)
+		s.police = f.views.OutlookOf(who)
 	}
 	for _, a := range f.alarms {
 		joined := slices.Contains(p.Alarms, a.ID)
