@@ -100,7 +100,7 @@ test('400 villages and 5,000 people come from workbooks, a grid worker writes up
   await field('新的网格或街巷').fill('前街、后街');
   await pick('街巷所在的网格', '街巷在河西网格');
   await press('添加街巷');
-  await clerk.getByRole('listitem').filter({ hasText: /^\s*河西网格\s+前街\s+后街\s*$/ }).waitFor();
+  await clerk.getByRole('listitem').filter({ hasText: /^\s*河西网格\s*前街\s*后街\s*$/ }).waitFor();
   assert.deepEqual(await violations(clerk, allButColours), []);
   await reached('a typed grid', 'grids');
 
@@ -135,10 +135,11 @@ test('400 villages and 5,000 people come from workbooks, a grid worker writes up
   const hers = await at({ ...phone, geolocation: { longitude: east, latitude: north } });
   await enrolPhone(hers, await scan(clerk, worker));
   for (const [note, village, touch] of [['路灯不亮', '赵庄村'], ['井盖丢了', '钱庄村', '钱庄村（我在这里）']]) {
-    await beginReport(hers, '记一件事', '公共设施');
+    await beginReport(hers, '记一件事', '路灯');
     await hers.getByRole('button', { name: '赵庄村', pressed: true }).waitFor();
     await hers.getByLabel(/^情况/).fill(note);
     if (touch) await hers.getByRole('button', { name: touch }).click();
+    assert.equal(await hers.getByRole('dialog').getByRole('button', { name: '我来办' }).count(), touch ? 0 : 1);
     assert.deepEqual(await violations(hers), []);
     await shot(hers, `form-${village}`);
     await hers.getByRole('button', { name: '确认上报' }).click();

@@ -47,16 +47,16 @@ test('villages exist before their boxes', async () => {
   await click('确认导入');
   await page.getByText('导入完成：新增 400 条').waitFor();
   await click('返回村庄网格');
-  await page.getByText('共 409 个村、0 个网格；1 个站点已装设备').waitFor();
+  await page.getByText('共 406 个村、0 个网格；1 个站点已装设备').waitFor(); // three stand within the borders of the county's nine
   await shot(page, 'villages');
 
   await click('添加村庄');
-  await page.getByLabel('名称').fill('南石村');
+  await page.getByLabel('名称').fill('南河村');
   await page.locator('.leaflet-container').click({ position: { x: 200, y: 150 } });
   await shot(page, 'add');
   assert.deepEqual(await violations(page, allButColours), []);
   await click('保存');
-  await page.getByText('已添加“南石村”').waitFor();
+  await page.getByText('已添加“南河村”').waitFor();
 
   await choose('韩村镇派出所');
   await page.getByLabel('经纬度').fill('116.56,39.33');
@@ -67,7 +67,7 @@ test('villages exist before their boxes', async () => {
   await page.getByText('已保存“韩村镇派出所”').waitFor();
 
   await page.setViewportSize({ width: 390, height: 844 });
-  await choose('南石村');
+  await choose('南河村');
   await shot(page, 'phone');
   await click('删除');
   await click('确定');

@@ -47,7 +47,7 @@
   const sentAs = $derived(desk.county.category((sent && !('kind' in sent.body) && ledTo(category, sent.body.answers)) || id));
   const small = $derived(Boolean((led ?? category)?.village) && !(led ?? category)?.alarm && !(led ?? category)?.sealed);
   const ofVillage = $derived(small && has(desk.session.person, ['grid_worker', 'grid_leader', 'village_cadre', 'informant']));
-  let grid = $state('');
+  let village = $state.raw<{ grid?: string; foreign?: boolean }>({});
   let sending = false;
 
   /** With work she takes the matter, and closes it if that says how. */
@@ -55,7 +55,7 @@
     if (sending) return;
     sending = true;
     const [words, note] = [draft.value.words.trim(), draft.value.note.trim()];
-    const place: Place = { ...(desk.here() ?? home?.place), ...(ofVillage && grid ? { grid } : {}), ...(words ? { words } : {}) };
+    const place: Place = { ...(desk.here() ?? home?.place), ...(ofVillage && village.grid ? { grid: village.grid } : {}), ...(words ? { words } : {}) };
     // The draft may have been begun for another category.
     const asked = Object.entries(newAnswers(work?.answers ?? answers)).filter(([id]) => category?.asks?.some((q) => q.id === id));
     const item = desk.raise({ category: id, place, source: 'patrol', ...(note ? { note } : {}), answers: Object.fromEntries(asked), ...(led?.sealed && draft.value.over ? { over: true } : {}) }, photo, voice);
@@ -88,7 +88,7 @@
 {:else}
   <Dialog title={plainWords(category, id)} {close}>
     <form onsubmit={submit}>
-      {#if ofVillage}<VillageChoice {desk} bind:picked={draft.value.village} bind:shown={grid} />
+      {#if ofVillage}<VillageChoice {desk} bind:picked={draft.value.village} bind:shown={village} />
       {:else}<p>{say('kiosk.confirm.where')}：<strong>{desk.here() ? say(desk.own.fix?.by_hand ? 'phone.report.hand' : 'phone.report.here') : say('phone.report.home', { station: home?.name ?? '' })}</strong></p>{/if}
       <label>{say('kiosk.note')} <span class="quiet">{say(readersHint(led ?? category, own?.answers ?? answers))}</span><textarea bind:value={draft.value.note} rows="2" maxlength="1000"></textarea></label>
       <FirstAnswers {category} {answers} client={desk.client} />
@@ -102,7 +102,7 @@
       <div class="ends">
         {#if led}<p class="notice" role="status">{say('still.led', { what: categoryWords(led, led.id) })}</p>
         {:else if bypassesVillage(category, answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
-        {#if own}
+        {#if own && !village.foreign}
           {@const work = own}
           <button type="button" onclick={() => void send({ answers: work.answers })}>{say('village.take')}</button>
           {#if work.done}<button type="button" onclick={() => void send(work)}>{say(work.done.code === agreed ? 'phone.report.agreed' : 'phone.report.done')}</button>{/if}

@@ -7,22 +7,23 @@
   import { say } from '../../words/words.svelte';
 
   // Whose small matter a worker writes up: her own village's, wherever she stands, until she picks another.
-  let { desk, picked = $bindable(), shown = $bindable() }: { desk: Desk; picked: string; /** the village to send; empty while none is known */ shown: string } = $props();
+  let { desk, picked = $bindable(), shown = $bindable() }: { desk: Desk; picked: string; /** no grid: none is known yet */ shown: { grid?: string; foreign?: boolean } } = $props();
 
   const key = 'hive.villages';
   let tree = $state.raw(readJSON<{ of?: string | undefined; own?: string[]; areas: NamedArea[] }>(device, key, { areas: [] }));
   const { person } = $derived(desk.session);
   const villages = $derived(tree.areas.filter((a) => a.kind === 'village'));
-  const own = $derived(tree.of === person?.id ? (tree.own ?? []) : []);
+  const known = $derived(tree.of === person?.id);
+  const own = $derived((known && tree.own) || []);
   const here = $derived.by(() => {
     const point = pointOf(desk.here());
     const area = point && gridAt(point, desk.county.grids)?.id;
     return villages.find((v) => v.id === area || tree.areas.some((a) => a.id === area && a.parent === v.id))?.id ?? '';
   });
   const offered = $derived([...new Set([...own, here, picked])].flatMap((id) => villages.filter((v) => v.id === id)));
-  const chosen = $derived(offered.find((v) => v.id === picked)?.id ?? (own.includes(here) ? here : (own[0] ?? '')));
+  const chosen = $derived(offered.find((v) => v.id === picked)?.id ?? (known ? (own.find((id) => id === here) ?? own[0] ?? here) : ''));
 
-  $effect(() => void (shown = chosen));
+  $effect(() => void (shown = { grid: chosen, foreign: own.length > 0 && !own.includes(chosen) }));
   $effect(() => {
     const of = person?.id;
     // Without a link the last list serves.
@@ -36,7 +37,7 @@
 
 <div role="group" aria-labelledby="whose">
   <strong id="whose">{say('phone.report.whose')}</strong>
-  {#if tree.of !== person?.id}<span>{say('phone.report.own')}</span>{/if}
+  {#if !known && !chosen}<span>{say('phone.report.own')}</span>{/if}
   {#each offered as { id, name } (id)}
     <button type="button" aria-pressed={id === chosen} onclick={() => (picked = id)}>{id === here && !own.includes(id) ? say('phone.report.stands', { name }) : name}</button>
   {/each}

@@ -1,7 +1,7 @@
 // The county's villages and stations.
 export const enVillages = {
   'villages.tab': 'Villages and grids',
-  'villages.title': 'Townships, villages, grids and streets',
+  'villages.title': 'Villages, grids and streets',
   'villages.search': 'Find a village, grid or street',
   'villages.show': 'Show',
   'villages.show.all': 'All',

@@ -1,7 +1,7 @@
 // The county's villages and stations.
 export const zhVillages = {
   'villages.tab': '村庄网格',
-  'villages.title': '乡镇、村、网格和街巷',
+  'villages.title': '村庄、网格和街巷',
   'villages.search': '查找村、网格或街巷',
   'villages.show': '只看',
   'villages.show.all': '全部',

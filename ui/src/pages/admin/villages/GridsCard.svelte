@@ -10,7 +10,7 @@
   import type { Registry } from '../registry.svelte';
   import type { Branch } from '../tree';
 
-  // Adds, renames and removes the grids and streets of one village, and shows who is responsible for each.
+  // Adds, renames and removes the grids and streets of one village, and shows each street's informants.
   const { client, registry, village, parts }: { client: Client; registry: Registry; village: Branch; parts: Branch[] } = $props();
 
   type Change = Omit<ChangeAreaRequest, 'version'>;
@@ -24,11 +24,10 @@
 
   const grids = $derived(parts.filter((a) => a.kind === 'grid'));
   const names = $derived(draft.value.names.split(/[\n\t,;\u3001\uff0c\uff1b]/).map((name) => name.trim()).filter(Boolean));
-  const staff = (a: Branch): string[] => people.filter((p) => !p.ended && (p.grids?.includes(a.id) || p.grants?.some((g) => g.area === a.id))).map((p) => p.name);
+  const staff = (a: Branch): string[] => people.filter((p) => a.kind === 'street' && !p.ended && (p.grids?.includes(a.id) || p.grants?.some((g) => g.area === a.id))).map((p) => p.name);
 
   $effect(() => {
-    const find = (q: string) => client.search<{ people: Member[] }>(`/v1/register?q=${q}&limit=5000`);
-    void find('informant').then((found) => (people = found.people), () => undefined); // then none are named
+    void client.search<{ people: Member[] }>('/v1/register?q=informant&limit=5000').then((found) => (people = found.people), () => undefined); // then none are named
   });
 
   /** Reports whether the change is in force: only then can another follow. */
@@ -63,18 +62,16 @@
 
 {#snippet part(a: Branch)}
   <button type="button" class:plain={a.kind === 'street'} disabled={busy || a.border} onclick={() => show(a)}>
-    {a.name} <small class="quiet">{[...(a.kind === 'street' ? staff(a) : []), ...(a.border ? [say('villages.border')] : [])].join(say('losses.comma'))}</small>
+    {a.name} <small class="quiet">{[...staff(a), ...(a.border ? [say('villages.border')] : [])].join(say('losses.comma'))}</small>
   </button>
 {/snippet}
 
 <section class="card pane" aria-busy={busy}>
   <h2>{say('villages.parts', { name: village.name })}</h2>
-  <ul>
+  <ul class="buttons">
     {#each [...grids, village] as around (around.id)}
-      <li class="buttons">
-        {#if around !== village}{@render part(around)}{/if}
-        {#each parts.filter((a) => a.kind === 'street' && a.parent === around.id) as street (street.id)}{@render part(street)}{/each}
-      </li>
+      {@const own = parts.filter((a) => a.id === around.id || (a.kind === 'street' && a.parent === around.id))}
+      <li class="buttons" class:line={own.some((a) => a.kind === 'street')}>{#each own as a (a.id)}{@render part(a)}{/each}</li>
     {/each}
   </ul>
   <div class="buttons new">
@@ -108,8 +105,8 @@
     gap: 8px;
     margin-bottom: 14px;
   }
-  li + li:not(:empty) {
-    margin-top: 6px;
+  .line {
+    flex-basis: 100%;
   }
   .new {
     align-items: end;

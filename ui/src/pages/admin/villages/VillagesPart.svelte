@@ -106,7 +106,7 @@
               <h2>{township || say('villages.township.none')}</h2>
               <Rows all={page.filter((e) => e.township === township)} chosen={chosenID} {choose} wrap>
                 {#snippet row(e)}
-                  <strong>{e.name}</strong>
+                  <span><strong>{e.name}</strong> {#if !e.station?.name.includes(e.name)}{e.station?.name}{/if}</span>
                   <span class="quiet small">
                     {say(!filters.box(e) ? 'villages.planned' : e.station?.alive ? 'villages.alive' : 'villages.down')} · {say('villages.people', { n: residents.get(e.station?.id ?? '') ?? 0 })}
                     {#if filters.unplaced(e)}· <b>{say('villages.unplaced')}</b>{:else if e.village?.border}· {say('villages.border')}{/if}
@@ -144,7 +144,7 @@
     padding: 8px 18px 0;
   }
   .columns {
-    --widths: minmax(300px, 400px) minmax(0, 1fr);
+    --widths: minmax(300px, 440px) minmax(0, 1fr);
     padding: 0;
   }
   .import {
