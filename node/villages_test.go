@@ -183,6 +183,38 @@ func TestTheOfficeAddsCorrectsAndRemovesVillages(t *testing.T) {
 	})
 }
 
+func TestTheOfficeTypesAGridAndIsToldWhatItsRemovalTakesAway(t *testing.T) {
+	withPublicPost(t, func(m *mesh, admin string) {
+		nanshi, at := m.addVillage(admin, "南石村", "韩村镇", "116.51045,39.33712"), m.nodes[post]
+		change := func(want int, form map[string]any) map[string]any {
+			t.Helper()
+			version := at.Territory().Version
+			form["version"] = version
+			answer := m.must(want, post, "/v1/areas", admin, form)
+			m.eventually(time.Minute, "the change is in force", func() bool { return want != http.StatusAccepted || at.Territory().Version > version })
+			return answer
+		}
+		change(http.StatusAccepted, map[string]any{"parent": "v:" + nanshi, "kind": "grid", "name": "河西片"})
+		change(http.StatusUnprocessableEntity, map[string]any{"parent": "v:" + nanshi, "kind": "grid", "name": "南石村河西片"})
+		grid := at.Territory().Area("河西片").ID
+		m.must(http.StatusConflict, post, "/v1/areas", admin, map[string]any{"version": at.Territory().Version - 1, "area": grid, "remove": true})
+		m.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "grid-han", Name: new("韩梅"), Grants: &[]alerts.Grant{{Role: alerts.GridWorker, Area: grid}}})
+		m.everywhere("韩梅 is known", "grid-han", func(_ alerts.Person, known bool) bool { return known })
+		change(http.StatusAccepted, map[string]any{"area": grid, "name": "河东片"})
+
+		village := m.must(http.StatusConflict, post, "/v1/stations", admin, map[string]any{"do": "remove", "station": nanshi})
+		for _, answer := range []map[string]any{village, change(http.StatusConflict, map[string]any{"area": grid, "remove": true})} {
+			if said := fmt.Sprint(answer["losses"]); !strings.Contains(said, "河东片") || !strings.Contains(said, "韩梅") {
+				t.Errorf("the losses are %s", said)
+			}
+		}
+		change(http.StatusAccepted, map[string]any{"area": grid, "remove": true, "accept": true})
+		if a := at.Territory().Area(grid); a != nil {
+			t.Errorf("the grid stays: %+v", a)
+		}
+	})
+}
+
 // addVillage adds a village without a box, and returns its id.
 func (m *mesh) addVillage(admin, name, township, place string) string {
 	m.t.Helper()

@@ -90,7 +90,16 @@ func (c *remote) territoryCounty(ctx context.Context) (county node.TerritoryCoun
 	if err := c.get(ctx, "/v1/stations", &stations); err != nil {
 		return county, inForce, c.noAnswer("stations", err)
 	}
+	var listed []alerts.ListedStation // so that a village keeps its id when it gets a border
+	tree := c.areas(ctx)
 	for _, s := range slices.Concat(stations.Stations, stations.Planned) {
+		entry := alerts.ListedStation{ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Place: s.Place}
+		if k := slices.IndexFunc(tree, func(a namedArea) bool { return slices.Contains(a.Stations, s.ID) }); k >= 0 {
+			entry.First = (&alerts.Area{ID: tree[k].ID}).ListedAs()
+		}
+		if tree != nil {
+			listed = append(listed, entry)
+		}
 		county.Stations = append(county.Stations, node.TerritoryStation{Name: s.Name, Township: s.Township, Place: s.Place, Kind: s.Kind})
 	}
 	people, err := c.people(ctx)
@@ -102,10 +111,11 @@ func (c *remote) territoryCounty(ctx context.Context) (county node.TerritoryCoun
 	}
 	if !strings.Contains(inForce.Text, `"grid"`) { // a county file may have no grids, which is no valid territory
 		county.Territory = alerts.Territory{}.Indexed()
-		return county, inForce, nil
+	} else if county.Territory, err = alerts.ParseTerritory([]byte(inForce.Text)); err != nil {
+		return county, inForce, err
 	}
-	county.Territory, err = alerts.ParseTerritory([]byte(inForce.Text))
-	return county, inForce, err
+	county.Territory = county.Territory.WithStations(listed)
+	return county, inForce, nil
 }
 
 type territoryCheckCmd struct {

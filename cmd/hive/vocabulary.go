@@ -107,15 +107,12 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 			v.areas = append(v.areas, choice{id: f.Properties.ID, name: f.Properties.Name})
 		}
 	}
-	var tree struct {
-		Areas []struct{ ID, Name, Parent string }
-	}
-	if c.get(ctx, "/v1/areas", &tree) == nil { // an older station has only its territory
+	if tree := c.areas(ctx); tree != nil {
 		v.areas = nil
-		for _, a := range tree.Areas {
+		for _, a := range tree {
 			v.areas = append(v.areas, choice{id: a.ID, name: a.Name})
 		}
-		for k, a := range tree.Areas {
+		for k, a := range tree {
 			v.areas[k].township = nameOf(v.areas, a.Parent)
 		}
 	}
@@ -134,6 +131,21 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 		v.roles.Roles[r.ID] = r.RoleRow
 	}
 	return v, nil
+}
+
+// namedArea is a township, village, grid or street, with or without a border.
+type namedArea struct {
+	ID, Name, Parent string
+	Stations         []alerts.StationID
+}
+
+// areas returns the county's tree of names; nil from an older station, which has only its territory.
+func (c *remote) areas(ctx context.Context) []namedArea {
+	var tree struct{ Areas []namedArea }
+	if c.get(ctx, "/v1/areas", &tree) != nil {
+		return nil
+	}
+	return tree.Areas
 }
 
 func nameOf(all []choice, id string) string {

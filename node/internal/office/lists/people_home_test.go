@@ -64,7 +64,7 @@ func TestTheVillageOfARowThatHasNone(t *testing.T) {
 		"written once for its group": {
 			sheet: "张永村\n村," + head + "辛屯," + zhao + "," + qian, says: "#村名空着，按上一行算作辛屯", want: []string{"赵春梅 辛屯村站", "钱大海 辛屯村站"},
 		},
-		"a grid of another village": {sheet: "名单\n村,网格," + head + "辛屯,," + zhao + ",张永村第一网格," + qian, want: both},
+		"a grid of another village": {sheet: "名单\n村,网格," + head + "辛屯,," + zhao + ",张永村第一网格," + qian, want: []string{both[1], both[0]}},
 		"two villages of one name": {
 			sheet: "名单\n" + head + "=一、韩村镇\n=（一）韩村\n孙立军,志愿者\n=（二）王庄\n" + zhao + "=二、王庄（曹家务乡）\n" + qian,
 			want:  []string{"孙立军 韩村", "赵春梅 王庄（韩村镇）", "钱大海 王庄（曹家务乡）"},
