@@ -161,20 +161,31 @@ func (f listFlags) obstacles(p api.ListPreview) string {
 		lines = append(lines, say("请加上：--column 表头=%s", "add: --column HEADER=%s", column))
 	}
 	for _, q := range p.Questions[:f.shown(len(p.Questions))] {
-		var options []string
-		for _, o := range q.Options {
-			options = append(options, o.ID+" "+inLanguage(o.Name))
-		}
-		line := say("可以加上：--word '%s=含义'", "you can add: --word '%s=MEANING'", q.Word)
-		if len(options) > 0 {
-			line += say("，如 %s", ", such as %s", strings.Join(options, ", "))
-		}
-		lines = append(lines, asLine(line))
+		lines = append(lines, asLine(howToAnswer(q)))
 	}
 	if p.Counts.Wrong > 0 && p.Counts.Wrong < len(p.Rows) {
 		lines = append(lines, say("加上 --skip-wrong 可以先导入其余各行", "--skip-wrong imports the other rows"))
 	}
 	return strings.Join(lines, "\n")
+}
+
+func howToAnswer(q api.ListQuestion) string {
+	switch q.Column {
+	case api.AskPhone:
+		return say("哪一列是本人的电话？请加上 --word '%s=其中一列'", "which column is the person's own number? Add --word '%s=ONE OF THEM'", q.Word)
+	case api.AskSheet:
+		return say("工作表“%s”（%d 行）要读取吗？请加上 --word '%[1]s=读取' 或 --word '%[1]s=-'；名称写 * 表示其余各表",
+			"read sheet %s (rows: %d)? Add --word '%[1]s=read' or --word '%[1]s=-'; the name * stands for all other sheets", q.Word, q.Rows)
+	}
+	var options []string
+	for _, o := range q.Options {
+		options = append(options, o.ID+" "+inLanguage(o.Name))
+	}
+	line := say("可以加上：--word '%s=含义'", "you can add: --word '%s=MEANING'", q.Word)
+	if len(options) > 0 {
+		line += say("，如 %s", ", such as %s", strings.Join(options, ", "))
+	}
+	return line
 }
 
 func (f listFlags) shown(of int) int {
@@ -230,13 +241,8 @@ func (f listFlags) printPreview(w io.Writer, job listJob, p api.ListPreview) {
 // askAboutFile prints the open questions about sheets and numbers. Only a terminal waits for consent: a script goes on.
 func (f listFlags) askAboutFile(to console, questions []api.ListQuestion) error {
 	open := slices.DeleteFunc(questions, func(q api.ListQuestion) bool { return q.Column != api.AskSheet && q.Column != api.AskPhone })
-	for _, q := range open {
-		line := say("哪一列是本人的电话？请加上 --word '%s=其中一列'", "which column is the person's own number? Add --word '%s=ONE OF THEM'", q.Word)
-		if q.Column == api.AskSheet {
-			line = say("工作表“%s”（%d 行）要读取吗？请加上 --word '%[1]s=读取' 或 --word '%[1]s=-'；名称写 * 表示其余各表",
-				"read sheet %s (rows: %d)? Add --word '%[1]s=read' or --word '%[1]s=-'; the name * stands for all other sheets", q.Word, q.Rows)
-		}
-		fmt.Fprintln(to.err, asLine(line))
+	for _, q := range open[:f.shown(len(open))] {
+		fmt.Fprintln(to.err, asLine(howToAnswer(q)))
 	}
 	ask := newPrompter(to)
 	if len(open) == 0 || !ask.interactive || f.Check || f.Yes {

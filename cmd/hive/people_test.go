@@ -75,9 +75,11 @@ func TestPeopleCommands(t *testing.T) {
 	_, dir := ownCounty(t)
 	list := filepath.Join(t.TempDir(), "people.csv")
 	wrong := filepath.Join(t.TempDir(), "wrong.csv")
+	numbers := filepath.Join(t.TempDir(), "numbers.csv")
 	for file, text := range map[string]string{
-		list:  "联合县志愿者\n\n姓名;手机;角色;截止\n徐芳;139-0013-9002;志愿者;2099/12/31\n郭平;;网格员;长期\n",
-		wrong: "姓名,角色\n郭平,志愿者\n周敏,厨师\n",
+		list:    "联合县志愿者\n\n姓名;手机;角色;截止\n徐芳;139-0013-9002;志愿者;2099/12/31\n郭平;;网格员;长期\n",
+		wrong:   "姓名,角色\n郭平,志愿者\n周敏,厨师\n",
+		numbers: "姓名,角色,紧急联系人,联系电话,本人手机\n郭平,网格员,郭父,13900139009,13900139003\n",
 	} {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -94,6 +96,8 @@ func TestPeopleCommands(t *testing.T) {
 		{"people add --from LIST --home lianhe-post", []string{"2 new", "lianhe-post: 2 people"}},
 		{"people add --from LIST --home lianhe-post", []string{"0 new, 0 to be changed, 2 already"}},
 		{"people add --from WRONG --home lianhe-post", []string{"nothing was changed", "line 3: 周敏: there is no role"}},
+		{"people import NUMBERS --home lianhe-post", []string{"--word '本人手机、联系电话=", "! which of", "lianhe-post: 1 people"}}, // a script is not stopped
+		{"people import NUMBERS --home lianhe-post --word 本人手机、联系电话=本人手机", []string{"stands for 本人手机", "139 0013 9003"}},
 		{"people list --role officer", []string{"officer in 联合镇", "1 of 5 people"}},
 		{"people add 石永电 --home lianhe-post --role 供电所", []string{"石永电 is added"}},
 		{"people list --role power", []string{"石永电", "1 of 6 people"}},
@@ -110,7 +114,7 @@ func TestPeopleCommands(t *testing.T) {
 		{"people list --home 南石村", []string{"周敏", "1 of 6 people"}},
 		{"people first-admin --dir DIR", []string{"/enrol#"}},
 	} {
-		out, err := hive(t, strings.Fields(strings.NewReplacer("LIST", list, "WRONG", wrong, "DIR", dir).Replace(c.args))...)
+		out, err := hive(t, strings.Fields(strings.NewReplacer("LIST", list, "WRONG", wrong, "NUMBERS", numbers, "DIR", dir).Replace(c.args))...)
 		if err != nil {
 			out += err.Error()
 		}

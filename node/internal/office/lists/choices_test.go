@@ -46,6 +46,10 @@ func TestTheClerkChoosesTheSheets(t *testing.T) {
 			o.t.Error(all)
 		}
 
+		if none := o.preview(file, answers("*", "-")); none.Confirm != "" || len(none.Rows) != 0 || len(none.Meanings) != 2 {
+			o.t.Errorf("with every sheet left out: %+v", none)
+		}
+
 		o.counts(o.bring(file, answers("2027年", "读取", "*", "-")), api.ListCounts{Added: 1})
 		o.has("赵春梅", "xinzhuang 13800138101 volunteer")
 		o.asks(o.preview(file), "2027年 2025年（旧）") // next year, 2027年 is the old one
@@ -118,6 +122,8 @@ func TestAVillageThatIsLeftOutDoesNotWidenARole(t *testing.T) {
 		o.has("陶立新", "dongcun 13800138101 officer/dong")
 		o.bring(head+"邹文华,南村、东村,包村民警,\n", answers("南村", "-"))
 		o.has("邹文华", "dongcun officer/dong")
+		o.bring(head + "冯志远,远方村、东村,包村民警,\n") // 远方村 has no border
+		o.has("冯志远", "yuanfang officer/v:yuanfang officer/dong")
 		o.says(o.preview(head+"马文兰,东村、韩村镇派出所,包村民警,\n"), "马文兰 wrong #此人写在几个地方")
 	})
 }

@@ -191,6 +191,10 @@ func (k Kind) check(ctx context.Context, r *reader, by alerts.Subject, file []by
 		return c, nil
 	}
 	rows, refused, open := list.ofChosenSheets(c.words)
+	if len(rows)+len(refused) == 0 && len(list.Rows) > 0 { // every sheet is left out, which the clerk may take back
+		c.words.describe(c.preview)
+		return c, nil
+	}
 	if c.plan, err = k.Plan(ctx, &Input{By: by, Rows: rows, Choices: choices, Words: c.words}); err != nil {
 		return nil, err
 	}

@@ -60,7 +60,7 @@ func (pl *planner) readHome(e *entry) (err error) {
 	text, township := e.cell(colHome), e.cell(colTownship)
 	filled := slices.Contains(e.row.Filled, colHome)
 	if e.known != nil && (text == "" || filled || text == string(e.known.Home) || slices.ContainsFunc(pl.homes.find(text, "", ""), func(p place) bool { return p.id == string(e.known.Home) })) {
-		e.villages = []string{string(e.known.Home)}
+		e.villages = []alerts.StationID{e.known.Home}
 		pl.setHome(e, string(e.known.Home))
 		return nil
 	}
@@ -80,7 +80,7 @@ func (pl *planner) readHome(e *entry) (err error) {
 		case unknown != nil:
 			err = cmp.Or(err, unknown) // the others are asked about too
 		case id != api.NoMeaning:
-			e.villages = append(e.villages, id)
+			e.villages = append(e.villages, alerts.StationID(id))
 			if e.home == "" || len(pl.register.byName[nameAt{personKey(e.name), alerts.StationID(id)}]) > 0 {
 				pl.setHome(e, id)
 			}
@@ -104,13 +104,14 @@ func (pl *planner) joinRows(e *entry, firsts map[[2]string]*entry) {
 	e.first.known, e.first.home = cmp.Or(e.first.known, e.known), cmp.Or(e.first.home, e.home)
 }
 
+// isOther reports whether two rows are about different registered people.
 func (e *entry) isOther(than *entry) bool {
 	return e.known != nil && than.known != nil && e.known != than.known
 }
 
 // serveVillages gives somebody whom the list has in several villages one home, and limits each role that has no area to the
 // villages of its row.
-func (pl *planner) serveVillages(e *entry) error {
+func (pl *planner) serveVillages(e *entry) []error {
 	home := e.first.home
 	e.known = cmp.Or(e.known, e.first.known)
 	if e.known != nil {
@@ -120,20 +121,20 @@ func (pl *planner) serveVillages(e *entry) error {
 	case !e.first.several && home == e.home:
 		return nil
 	case !e.first.several:
-		return alerts.Mistakef("此人已登记在%s。名单不调动人员：请先在“人员”里改所属站点，或者把本行改回去。",
-			"this person belongs to %s; a list moves nobody: change the person's station first, or correct the row", pl.homes.label(string(home)))
+		return []error{alerts.Mistakef("此人已登记在%s。名单不调动人员：请先在“人员”里改所属站点，或者把本行改回去。",
+			"this person belongs to %s; a list moves nobody: change the person's station first, or correct the row", pl.homes.label(string(home)))}
 	}
 	pl.setHome(e, string(home))
 	unbounded := among(e.wishes, func(w wish) bool { return !w.hasArea })
 	e.wishes = among(e.wishes, func(w wish) bool { return w.hasArea })
 	for _, w := range unbounded {
 		for _, id := range e.villages {
-			area := villageCalled(pl.territory, pl.areas, pl.homes.byID[id])
-			if area == nil {
-				return alerts.Mistakef("此人写在几个地方，而%s不是辖区里的村。请只写一个，把负责的村写在“范围”一列。",
-					"this person is listed in several places, and %s is no village of the territory; give one, and the villages in a column 范围", pl.homes.label(id))
+			village := pl.territory.VillageAround(pl.territory.AreaOfStation(id, nil))
+			if village == nil || !slices.Contains(pl.territory.StationsOf(village), id) {
+				return []error{alerts.Mistakef("此人写在几个地方，而%s不是村。请只写一个，把负责的村写在“范围”一列。",
+					"this person is listed in several places, and %s is no village; give one, and the villages in a column 范围", pl.homes.label(string(id)))}
 			}
-			w.Area, w.hasArea = area.ID, true
+			w.Area, w.hasArea = village.ID, true
 			addOnce(&e.wishes, w)
 		}
 	}

@@ -124,7 +124,7 @@ func (pl *planner) readAll(ctx context.Context) (entries []*entry) {
 	for _, e := range all {
 		errs := e.errs
 		if len(errs) == 0 {
-			errs = among([]error{pl.serveVillages(e)}, func(err error) bool { return err != nil })
+			errs = pl.serveVillages(e)
 		}
 		if first := pl.ofKnown[e.known]; len(errs) > 0 && e.known != nil {
 			// Applied without this row, the person's other rows would take away the roles that it names.

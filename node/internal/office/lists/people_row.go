@@ -39,11 +39,11 @@ type entry struct {
 
 	name, phone string
 	home        alerts.StationID
-	township    string   // of home
-	villages    []string // that the row names; the first is usually home
-	several     bool     // the list has the person in several villages
-	first       *entry   // the first row with this name and number
-	errs        []error
+	township    string             // of home
+	villages    []alerts.StationID // that the row names
+	several     bool               // the list has the person in several villages
+	first       *entry             // the first row with this name and number
+	errs        []error            // of reading the row
 	wishes      []wish
 	skills      []string
 	newStreets  []*alerts.Area
