@@ -185,7 +185,7 @@ func TestTheOfficeAddsCorrectsAndRemovesVillages(t *testing.T) {
 
 func TestTheOfficeTypesAGridAndIsToldWhatItsRemovalTakesAway(t *testing.T) {
 	withPublicPost(t, func(m *mesh, admin string) {
-		nanshi, at := m.addVillage(admin, "南石村", "韩村镇", "116.51045,39.33712"), m.nodes[post]
+		far, at := m.addVillage(admin, "远东村", "韩村镇", "116.7,39.45"), m.nodes[post]
 		change := func(want int, form map[string]any) map[string]any {
 			t.Helper()
 			version := at.Territory().Version
@@ -194,15 +194,15 @@ func TestTheOfficeTypesAGridAndIsToldWhatItsRemovalTakesAway(t *testing.T) {
 			m.eventually(time.Minute, "the change is in force", func() bool { return want != http.StatusAccepted || at.Territory().Version > version })
 			return answer
 		}
-		change(http.StatusAccepted, map[string]any{"parent": "v:" + nanshi, "kind": "grid", "name": "河西片"})
-		change(http.StatusUnprocessableEntity, map[string]any{"parent": "v:" + nanshi, "kind": "grid", "name": "南石村河西片"})
+		change(http.StatusAccepted, map[string]any{"parent": "v:" + far, "kind": "grid", "name": "河西片"})
+		change(http.StatusUnprocessableEntity, map[string]any{"parent": "v:" + far, "kind": "grid", "name": "远东村河西片"})
 		grid := at.Territory().Area("河西片").ID
 		m.must(http.StatusConflict, post, "/v1/areas", admin, map[string]any{"version": at.Territory().Version - 1, "area": grid, "remove": true})
 		m.change(post, alerts.StationID(xinzhuang), api.PersonChange{ID: "grid-han", Name: new("韩梅"), Grants: &[]alerts.Grant{{Role: alerts.GridWorker, Area: grid}}})
 		m.everywhere("韩梅 is known", "grid-han", func(_ alerts.Person, known bool) bool { return known })
 		change(http.StatusAccepted, map[string]any{"area": grid, "name": "河东片"})
 
-		village := m.must(http.StatusConflict, post, "/v1/stations", admin, map[string]any{"do": "remove", "station": nanshi})
+		village := m.must(http.StatusConflict, post, "/v1/stations", admin, map[string]any{"do": "remove", "station": far})
 		for _, answer := range []map[string]any{village, change(http.StatusConflict, map[string]any{"area": grid, "remove": true})} {
 			if said := fmt.Sprint(answer["losses"]); !strings.Contains(said, "河东片") || !strings.Contains(said, "韩梅") {
 				t.Errorf("the losses are %s", said)
