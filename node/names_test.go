@@ -27,6 +27,9 @@ func (m *mesh) listFarVillages() {
 func (m *mesh) reportAt(who, category string, place map[string]any) (i *alerts.Incident) {
 	m.t.Helper()
 	report := map[string]any{"category": category, "note": "婆媳闹分家", "place": place}
+	if category == "dispute" {
+		report["answers"] = map[string]string{"blows": "no", "first": "village"}
+	}
 	id := m.must(http.StatusAccepted, post, "/v1/alerts", m.signIn(post, map[string]any{"person": who}), report)["incident"].(string)
 	m.eventually(time.Minute, "the report is recorded", func() (known bool) {
 		i, known = m.nodes[post].Incident(incidentID(id))
