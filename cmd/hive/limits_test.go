@@ -135,6 +135,7 @@ var limitSources = map[string]string{
 	"sheets of a workbook":                "node/sheet maxSheets",
 	"a workbook when unpacked":            "node/sheet maxUnpacked",
 	"texts and styles of a workbook":      "node/sheet maxTreeTags maxText",
+	"an xls file or a web page":           "node/sheet maxDirectory maxText",
 	"a person on a list":                  "node/internal/office/lists maxName maxGrants",
 	"unknown values in one preview":       "node/internal/office/lists maxQuestions",
 	"headers and words remembered":        "node/internal/office/lists maxRemembered maxWord",

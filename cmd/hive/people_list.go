@@ -24,7 +24,7 @@ type peopleImportCmd struct {
 	listFlags    `embed:""`
 	grantFlags   `embed:""`
 	passOverFlag `embed:""`
-	File         string `arg:"" type:"existingfile" help:"The list: a workbook (xlsx) or a CSV file."`
+	File         string `arg:"" type:"existingfile" help:"The list: a workbook (xlsx, xls, et) or a CSV file."`
 	Home         string `help:"Home station or village for rows that do not name one." placeholder:"STATION"`
 	AddStreets   bool   `help:"Add the informants' streets that the territory does not have yet."`
 }

@@ -186,7 +186,7 @@ type stationsImportCmd struct {
 	sessionFlags `embed:""`
 	listFlags    `embed:""`
 	datumFlag    `embed:""`
-	File         string `arg:"" type:"existingfile" help:"The list: a workbook (xlsx) or a CSV file."`
+	File         string `arg:"" type:"existingfile" help:"The list: a workbook (xlsx, xls, et) or a CSV file."`
 }
 
 func (stationsImportCmd) Help() string {

@@ -13,7 +13,7 @@ import (
 	"hivemesh/node/api"
 )
 
-// CheckList returns what an xlsx or CSV file would change. kind is people or stations.
+// CheckList returns what an xlsx, xls, et or CSV file would change. kind is people or stations.
 func (c *Client) CheckList(ctx context.Context, kind string, file []byte, choices api.ListChoices) (preview api.ListPreview, _ error) {
 	form, err := listForm(file, choices)
 	if err != nil {

@@ -18,14 +18,7 @@ import (
 var separatorLine = regexp.MustCompile(`^"?(?i:sep)=(.)"?[,;\t]*\n`)
 
 // readCSV splits a text by the separator with which it names the most columns.
-func readCSV(b []byte, names *naming) (*grid, error) {
-	text, err := textfile.Decode(b)
-	if err != nil {
-		return nil, withAdvice(err, b)
-	}
-	if kind := textfile.Kind(text); kind == textfile.Page || kind == textfile.XML || strings.HasPrefix(text, "MIME-Version:") {
-		return nil, alerts.Mistakef("这个文件其实是网页或 XML（有些系统导出的 .xls 就是这样）。%s", "this is a web page or XML, as some systems export under the name .xls; %s", saveAsXLSX)
-	}
+func readCSV(text string, names *naming) (*grid, error) {
 	separators := []rune(",;\t，|")
 	if m := separatorLine.FindStringSubmatch(text); m != nil && m[1] != `"` {
 		separators, text = []rune(m[1]), text[len(m[0])-1:]

@@ -154,9 +154,9 @@ func (s *scanner) end(name string) error {
 // unsolvedFormula stands for a formula whose result the file does not hold. It is not empty, so that it takes nothing away.
 const unsolvedFormula = "#公式未计算"
 
-// apply returns the row with its numbers as text.
-func (l rowLayout) apply(cells []string) rawRow {
-	row := rawRow{line: l.line, cells: cells, hidden: l.hidden}
+// apply puts the cells of the row into d, with its numbers as text.
+func (l rowLayout) apply(cells []string, d *draft) (err error) {
+	var struck [maxColumns]bool
 	for _, c := range l.cells {
 		switch {
 		case c.index >= len(cells):
@@ -164,13 +164,15 @@ func (l rowLayout) apply(cells []string) rawRow {
 		case c.unsolved:
 			cells[c.index] = unsolvedFormula
 		case c.number:
-			cells[c.index] = c.style.format(cells[c.index])
+			cells[c.index] = c.style.format(clean(cells[c.index]))
 		}
-		if c.style.struck && cells[c.index] != "" {
-			row.struck = append(row.struck, c.index)
-		}
+		struck[c.index] = c.style.struck
 	}
-	return row
+	d.hiddenLines[l.line] = l.hidden
+	for k := 0; k < len(cells) && err == nil; k++ {
+		err = d.set(l.line, k, cells[k], struck[k])
+	}
+	return err
 }
 
 // style is what a cell's style means for its value.
@@ -195,10 +197,19 @@ func (w *workbook) style(id int) style {
 	if err != nil {
 		return s
 	}
+	properties := w.file.WorkBook.WorkbookPr
+	s = numberStyle(of.NumFmt, of.CustomNumFmt, properties != nil && properties.Date1904)
+	s.struck = of.Font != nil && of.Font.Strike
+	w.styles[id] = s
+	return s
+}
+
+// numberStyle returns what a number format means: the custom one, or else the built-in format n.
+func numberStyle(n int, custom *string, from1904 bool) (s style) {
 	code := ""
-	switch n := of.NumFmt; { // built-in formats: ECMA-376, part 1, 18.8.30, with those for zh-CN
-	case of.CustomNumFmt != nil:
-		code = strings.TrimSpace(formatLiteral.ReplaceAllString(strings.ToLower(*of.CustomNumFmt), ""))
+	switch { // built-in formats: ECMA-376, part 1, 18.8.30, with those for zh-CN
+	case custom != nil:
+		code = strings.TrimSpace(formatLiteral.ReplaceAllString(strings.ToLower(*custom), ""))
 	case n == 2:
 		code = "0.00"
 	case n == 17, n == 27, n == 36, n == 50, n == 52, n == 57:
@@ -210,12 +221,10 @@ func (w *workbook) style(id int) style {
 		s.digits, s.decimals = min(len(m[1]), maxDigits), min(len(m[2]), maxDigits)
 	} else if strings.ContainsAny(code, "yd") {
 		s.epoch, s.month = time.Date(serialYear, 12, 30, 0, 0, 0, 0, time.UTC), !strings.Contains(code, "d")
-		if p := w.file.WorkBook.WorkbookPr; p != nil && p.Date1904 {
+		if from1904 {
 			s.epoch = time.Date(1904, 1, 1, 0, 0, 0, 0, time.UTC)
 		}
 	}
-	s.struck = of.Font != nil && of.Font.Strike
-	w.styles[id] = s
 	return s
 }
 

@@ -1,14 +1,12 @@
 package sheet
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"slices"
 	"strings"
 
 	"hivemesh/alerts"
-	"hivemesh/node/textfile"
 )
 
 // Column describes a column that a list may have. The first required column says who or what a row is about.
@@ -62,7 +60,7 @@ const (
 )
 
 // size counts what a file holds against the limits.
-type size struct{ rows, cells int }
+type size struct{ rows, cells, text int }
 
 func errTooManyRows() error {
 	return alerts.Mistakef("表格超过 %d 行。请分成几个文件", "the list has more than %d rows; split it into several files", maxRows)
@@ -82,7 +80,7 @@ func (s *size) addCells(cells int) error {
 	return nil
 }
 
-// grid is a worksheet or a CSV file, before columns are assigned.
+// grid is a worksheet, a web page or a CSV file, before columns are assigned.
 type grid struct {
 	name   string
 	csv    bool
@@ -135,8 +133,8 @@ func Read(b []byte, columns []Column) (*List, error) {
 	}
 }
 
-// ReadMapped reads a list as offices keep it: a workbook (xlsx) with any number of sheets, or a CSV in any encoding that
-// textfile knows; with titles above the headers, merged cells, and totals and signatures below.
+// ReadMapped reads a list as offices keep it: a workbook (xlsx, xls, et) with any number of sheets, or a web page or CSV in any
+// encoding that textfile knows; with titles above the headers, merged cells, and totals and signatures below.
 //
 // mapped gives the Column.Name for a header, compared by HeaderKey, or "" to ignore it; it overrides Column.Headers. A missing
 // required column is no error, so that the user can map it; a list without any headers is one. Errors are in both languages.
@@ -171,12 +169,7 @@ func exampleHeaders(columns []Column) (out []string) {
 
 // open returns the grids of a file with their heads, and the one that looks most like the list.
 func open(ctx context.Context, b []byte, names *naming) (grids []*grid, best *grid, err error) {
-	if bytes.HasPrefix(b, []byte("PK\x03\x04")) && textfile.Signature(b) == textfile.Workbook {
-		grids, err = readWorkbook(ctx, b)
-	} else {
-		grids = make([]*grid, 1)
-		grids[0], err = readCSV(b, names)
-	}
+	grids, err = readGrids(ctx, b, names)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -225,21 +218,4 @@ func collect(ctx context.Context, grids []*grid, best *grid, names *naming) (*Li
 
 func enumerate(words []string) alerts.Text {
 	return alerts.Text{Zh: strings.Join(words, "、"), En: strings.Join(words, ", ")}
-}
-
-// saveAsXLSX is what to do with a spreadsheet in another format.
-var saveAsXLSX = alerts.Text{Zh: "请用 Excel 或 WPS 打开，另存为 .xlsx 后再导入", En: "open it in Excel or WPS and save it as .xlsx, or save it as CSV"}
-
-// withAdvice turns the error for an unsupported file format into one that tells the user what to do. b is the file.
-func withAdvice(err error, b []byte) error {
-	wrong := (*textfile.FormatError)(nil)
-	switch {
-	case !errors.As(err, &wrong):
-		return err
-	case !strings.HasPrefix(wrong.Is, textfile.Workbook):
-		return alerts.Mistakef("%s。名单应为 Excel 工作簿（.xlsx）或 CSV 文件", "%s; a list is a workbook (.xlsx) or a CSV file", err)
-	case bytes.Contains(b, []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00")): // the stream EncryptedPackage of MS-OFFCRYPTO
-		return alerts.Mistakef("这个工作簿设了打开密码。请用 Excel 或 WPS 打开，去掉密码后另存一份再导入", "this workbook has a password; open it in Excel or WPS, and save a copy without one")
-	}
-	return alerts.Mistakef("这是旧格式的文件（.xls，或 WPS 的 .et）。%s", "this is a workbook or document in an old format (.xls, or .et of WPS); %s", saveAsXLSX)
 }

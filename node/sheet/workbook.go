@@ -3,10 +3,10 @@ package sheet
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/xml"
 	"path"
-	"slices"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
@@ -22,7 +22,11 @@ const (
 )
 
 func errDamaged() error {
-	return alerts.Mistakef("这个工作簿已损坏、没有传完，或不是 .xlsx 格式。%s", "this workbook is damaged, incomplete or not .xlsx; %s", saveAsXLSX)
+	return alerts.Mistakef("这个表格文件已损坏或没有传完。%s", "this spreadsheet is damaged or incomplete; %s", saveAsXLSX)
+}
+
+func errTooManySheets() error {
+	return alerts.Mistakef("工作簿里的工作表超过 %d 个。请分成几个文件", "the workbook has more than %d sheets; split it into several files", maxSheets)
 }
 
 func errTooLarge() error {
@@ -31,10 +35,9 @@ func errTooLarge() error {
 
 // workbook is an xlsx file that is being read.
 type workbook struct {
-	file   *excelize.File
-	styles map[int]style
-	used   size
-	text   int // bytes in the cells so far
+	file       *excelize.File
+	styles     map[int]style
+	used, kept size // by the tags of the sheets; by the cells that are read
 }
 
 // readWorkbook returns the worksheets of an xlsx file. Nothing is written to disk, and no formula is run.
@@ -58,7 +61,7 @@ func readWorkbook(ctx context.Context, b []byte) (grids []*grid, err error) {
 		return nil, errDamaged()
 	}
 	if len(file.WorkBook.Sheets.Sheet) > maxSheets {
-		return nil, alerts.Mistakef("工作簿里的工作表超过 %d 个。请分成几个文件", "the workbook has more than %d sheets; split it into several files", maxSheets)
+		return nil, errTooManySheets()
 	}
 	for _, s := range file.WorkBook.Sheets.Sheet {
 		g := &grid{name: clean(s.Name), hidden: s.State != "" && s.State != "visible"}
@@ -69,7 +72,7 @@ func readWorkbook(ctx context.Context, b []byte) (grids []*grid, err error) {
 				return nil, err
 			}
 			g.hiddenColumns = l.hiddenColumns
-			if g.rows, err = w.readSheet(ctx, s.Name, l); err != nil {
+			if err := w.readSheet(ctx, s.Name, l, newDraft(g, &w.kept)); err != nil {
 				return nil, err
 			}
 			file.Pkg.Delete(part) // no part is read twice
@@ -92,7 +95,7 @@ func checkArchive(b []byte) error {
 	var unpacked uint64
 	for _, f := range z.File {
 		if format := otherFormats[f.Name]; format != "" {
-			return alerts.Mistakef("这是 %s 格式的表格，不能直接读取。%s", "this is a workbook in the format %s, which cannot be read; %s", format, saveAsXLSX)
+			return errOtherFormat(" "+format+" 格式的表格", "a workbook in the format "+format)
 		}
 		if unpacked += min(f.UncompressedSize64, maxUnpacked+1); unpacked > maxUnpacked {
 			return errTooLarge()
@@ -150,66 +153,29 @@ func (w *workbook) sheetParts() map[string]string {
 	return out
 }
 
-// readSheet returns the rows of a worksheet that are not empty.
-func (w *workbook) readSheet(ctx context.Context, name string, l layout) ([]rawRow, error) {
+// readSheet puts the cells of a worksheet into d.
+func (w *workbook) readSheet(ctx context.Context, name string, l layout, d *draft) error {
 	stream, err := w.file.Rows(name)
 	if err != nil {
-		return nil, errDamaged()
+		return errDamaged()
 	}
 	defer stream.Close()
-	var rows []rawRow
 	for line := 1; len(l.rows) > 0 && stream.Next(); line++ {
 		if line != l.rows[0].line {
 			continue
 		}
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
 		cells, err := stream.Columns()
 		if err != nil {
-			return nil, errDamaged()
+			return errDamaged()
 		}
-		cells = cells[:min(len(cells), maxColumns)]
-		for k, cell := range cells {
-			if w.text += len(cell); w.text > maxUnpacked {
-				return nil, errTooLarge()
-			}
-			cells[k] = clean(cell)
-		}
-		if row := l.rows[0].apply(cells); !blank(row.cells) {
-			rows = append(rows, row)
+		if err := cmp.Or(ctx.Err(), l.rows[0].apply(cells[:min(len(cells), maxColumns)], d)); err != nil {
+			return err
 		}
 		l.rows = l.rows[1:]
 	}
 	if len(l.rows) > 0 {
-		return nil, errDamaged()
+		return errDamaged()
 	}
-	return rows, w.fillMerged(rows, l.merged)
-}
-
-// fillMerged gives every cell of a merged range the value that the range shows.
-func (w *workbook) fillMerged(rows []rawRow, merged []cellRange) error {
-	for _, m := range merged {
-		first, ok := slices.BinarySearchFunc(rows, m.top, func(r rawRow, line int) int { return r.line - line })
-		if !ok || m.left >= maxColumns || m.right < m.left {
-			continue
-		}
-		value, right := rows[first].at(m.left), min(m.right, maxColumns-1)
-		struck := slices.Contains(rows[first].struck, m.left)
-		for k := first; k < len(rows) && rows[k].line <= m.bottom; k++ {
-			row := &rows[k]
-			more := max(0, right+1-len(row.cells))
-			if err := w.used.addCells(max(more, right+1-m.left)); err != nil {
-				return err
-			}
-			row.cells = append(row.cells, make([]string, more)...)
-			for n := m.left; n <= right; n++ {
-				row.cells[n] = value
-			}
-			if struck && k > first {
-				row.struck = append(row.struck, m.left)
-			}
-		}
-	}
-	return nil
+	d.merged = l.merged
+	return d.finish()
 }

@@ -22,7 +22,7 @@ const (
 	maxListChoices = 1 << 20
 	progressType   = "application/x-ndjson"
 
-	checkListDoc = "Requires an admin at a police post or centre, and changes nothing. A form (multipart/form-data) with an xlsx or CSV `file`, " +
+	checkListDoc = "Requires an admin at a police post or centre, and changes nothing. A form (multipart/form-data) with an xlsx, xls, et or CSV `file`, " +
 		"and `choices` as JSON. The answer says row by row what the list would add, change and take away."
 	applyListDoc = "The same form as for the check, with the preview's `confirm` in `choices`, and `accept` if the preview has losses. " +
 		"409 if the preview is no longer true. The answer is one line of JSON for each step, as it happens. A list that was " +

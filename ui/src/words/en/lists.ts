@@ -11,7 +11,7 @@ export const enLists = {
   'list.choose': 'Choose a list',
   'list.choose.again': 'Choose a file again',
   'list.choose.next': 'Choose the next list',
-  'list.drop': 'Or drop an xlsx or CSV file here. Nothing changes until you confirm the preview.',
+  'list.drop': 'Or drop an Excel, WPS or CSV file here. Nothing changes until you confirm the preview.',
   'list.one': 'Import one file at a time.',
   'list.large': 'The file is larger than {n} MB. Delete its pictures, or split it.',
   'list.unreadable': '{file} cannot be opened. If it is open in a spreadsheet program, save and close it, then choose it again.',

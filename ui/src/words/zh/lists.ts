@@ -11,7 +11,7 @@ export const zhLists = {
   'list.choose': '选择名单文件',
   'list.choose.again': '重新选择文件',
   'list.choose.next': '选择下一份名单',
-  'list.drop': '或把 Excel（xlsx）、CSV 文件拖到这里。先预览，确认后才导入。',
+  'list.drop': '或把 Excel、WPS 表格或 CSV 文件拖到这里。先预览，确认后才导入。',
   'list.one': '一次只能导入一个文件，请逐个导入。',
   'list.large': '文件超过 {n} MB。请删掉其中的照片，或者分成几个文件。',
   'list.unreadable': '打不开“{file}”。如果它正在 Excel 或 WPS 里打开，请先保存并关闭，再选一次。',
