@@ -16,6 +16,7 @@ import (
 
 var (
 	classRule = regexp.MustCompile(`^(?:\s|<!--)*\w*\.([\w-]+)\s*\{`)
+	strikeOut = regexp.MustCompile(`text-decoration(-line)?:[^;]*line-through`)
 	blanks    = regexp.MustCompile(`\s+`)
 )
 
@@ -24,7 +25,10 @@ type look struct{ hidden, struck, spills bool }
 
 func (l look) with(css string) look {
 	css = strings.ToLower(strings.Join(strings.Fields(css), ""))
-	return look{l.hidden || strings.Contains(css, "display:none"), l.struck || strings.Contains(css, ":line-through"), l.spills || strings.Contains(css, "mso-ignore:colspan")}
+	l.hidden = l.hidden || strings.Contains(css, "display:none")
+	l.struck = l.struck || strikeOut.MatchString(css)
+	l.spills = l.spills || strings.Contains(css, "mso-ignore:colspan")
+	return l
 }
 
 // page is a web page that is being read. It is one sheet, as in Excel: its tables stand one below the other, and a text between
@@ -33,6 +37,7 @@ type page struct {
 	*draft
 	classes          map[string]look
 	inTable          bool
+	groupHidden      bool   // the open thead, tbody or tfoot
 	in               string // "td", "tr", "tbody" between rows, or empty
 	opened, marker   string // the tag just before this text; the open one that has the look marked
 	row, own, marked look   // of the row, the cell, and an element within it
@@ -79,6 +84,8 @@ func (p *page) take(t html.Token) error {
 			return p.leave("tr")
 		case "tr":
 			return p.leave("tbody")
+		case "thead", "tbody", "tfoot":
+			p.groupHidden = false
 		case "table": // no merged range reaches into the next one
 			err := p.leave("")
 			p.inTable, p.line = false, max(p.line, slices.Max(p.covered[:]))
@@ -109,8 +116,10 @@ func (p *page) start(t html.Token) error {
 		if p.inTable {
 			return errOtherFormat("表格里又套着表格的网页", "a web page with a table within a table")
 		}
-		p.inTable = true
+		p.inTable, p.groupHidden = true, false
 		return p.leave("")
+	case "thead", "tbody", "tfoot":
+		p.groupHidden = own.hidden
 	case "tr":
 		return p.startRow(own)
 	case "td", "th":
@@ -127,7 +136,7 @@ func (p *page) start(t html.Token) error {
 func (p *page) startRow(own look) error {
 	err := p.leave("tr")
 	p.line, p.next, p.row = p.line+1, 0, own
-	if own.hidden {
+	if own.hidden || p.groupHidden {
 		p.hiddenLines[p.line] = true
 	}
 	return err

@@ -17,7 +17,7 @@ func pageWith(rows string) []byte {
 const exportedPage = `<html xmlns:x="urn:schemas-microsoft-com:office:excel"><head><title>导出</title>
 <meta http-equiv=Content-Type content="text/html; charset=gb2312">
 <!--[if gte mso 9]><xml><x:ExcelWorkbook><x:Name>名单</x:Name></x:ExcelWorkbook></xml><![endif]-->
-<style><!-- .xl65 {color:red; text-decoration: line-through;} span.gone {DISPLAY: none} .menu .row {display:none}
+<style><!-- .xl65 {color:red; text-decoration: underline line-through;} span.gone {DISPLAY: none} .menu .row {display:none}
 @media print { .a {color:red} .row {display:none} } --></style>
 <script>document.write("<table><tr><td>脚本")</script></head><body><h2>韩村镇网格员花名册</h2>
 <table>
@@ -29,7 +29,7 @@ const exportedPage = `<html xmlns:x="urn:schemas-microsoft-com:office:excel"><he
 <tr><td style="display:none">辛屯村<td><font>钱大海<span class=gone>17</span><td><s>会计</s><td><del>138</del>
 <tr><td rowspan=9>张永村<td><strike>周建国</strike>
 <tr><td><s>老</s>吴桂兰
-</table><table><tr><td>韩庄村<td>郑小军</table></body></html>`
+</table><table><tbody hidden><tr><td>韩庄村<td>王有福</tbody><tr><td>韩庄村<td>郑小军</table></body></html>`
 
 func TestAWebPageAsOfficeSystemsExportIt(t *testing.T) {
 	gbk, err := simplifiedchinese.GBK.NewEncoder().String(exportedPage)
@@ -38,7 +38,7 @@ func TestAWebPageAsOfficeSystemsExportIt(t *testing.T) {
 	}
 	for _, file := range []string{exportedPage, byteOrderMark + exportedPage, gbk, "\xFF\xFE" + string(inUTF16(exportedPage, 0))} {
 		l := reads(t, []byte(file), []string{"赵春梅|138 0013 8101|辛屯村|网格员 妇联&调解", "钱大海|138|辛屯村|会计", "老吴桂兰|张永村", "郑小军|韩庄村"},
-			"第 5 行被隐藏", "第 6、8 行划了删除线", "第 7 行有单元格划了删除线")
+			"第 5、17 行被隐藏", "第 6、8 行划了删除线", "第 7 行有单元格划了删除线")
 		if r := l.Rows[0]; r.Line != 4 || !slices.Equal(r.Titles, []string{"韩村镇网格员花名册"}) {
 			t.Errorf("赵春梅 is at %+v", r)
 		}

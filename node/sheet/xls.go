@@ -64,7 +64,7 @@ func readXLS(ctx context.Context, b []byte) (grids []*grid, err error) {
 
 // read reads the records that precede the sheets.
 func (b *xlsBook) read(r *records) error {
-	const biff8, globals, strikeOut = 0x600, 5, 8
+	const biff8, globals, struckFont = 0x600, 5, 8
 	if !r.next() || r.kind&0xFF != recordBOF&0xFF { // the high byte differs by version
 		return errDamaged()
 	}
@@ -82,7 +82,7 @@ func (b *xlsBook) read(r *records) error {
 			if len(b.struck) == 4 { // no font has this number
 				b.struck = append(b.struck, false)
 			}
-			b.struck = append(b.struck, r.word()&strikeOut != 0)
+			b.struck = append(b.struck, r.word()&struckFont != 0)
 		case recordFormat:
 			n := r.word()
 			b.numbers[n] = numberStyle(n, new(r.text(r.word())), b.from1904)
