@@ -79,7 +79,7 @@ func TestPeopleCommands(t *testing.T) {
 	for file, text := range map[string]string{
 		list:    "联合县志愿者\n\n姓名;手机;角色;截止\n徐芳;139-0013-9002;志愿者;2099/12/31\n郭平;;网格员;长期\n",
 		wrong:   "姓名,角色\n郭平,志愿者\n周敏,厨师\n",
-		numbers: "姓名,角色,紧急联系人,联系电话,本人手机\n郭平,网格员,郭父,13900139009,13900139003\n",
+		numbers: "姓名,角色,紧急联系人,联系电话,本人手机\n何静,网格员,何父,13900139009,13900139003\n",
 	} {
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
@@ -96,8 +96,6 @@ func TestPeopleCommands(t *testing.T) {
 		{"people add --from LIST --home lianhe-post", []string{"2 new", "lianhe-post: 2 people"}},
 		{"people add --from LIST --home lianhe-post", []string{"0 new, 0 to be changed, 2 already"}},
 		{"people add --from WRONG --home lianhe-post", []string{"nothing was changed", "line 3: 周敏: there is no role"}},
-		{"people import NUMBERS --home lianhe-post", []string{"--word '本人手机、联系电话=", "! which of", "lianhe-post: 1 people"}}, // a script is not stopped
-		{"people import NUMBERS --home lianhe-post --word 本人手机、联系电话=本人手机", []string{"stands for 本人手机", "139 0013 9003"}},
 		{"people list --role officer", []string{"officer in 联合镇", "1 of 5 people"}},
 		{"people add 石永电 --home lianhe-post --role 供电所", []string{"石永电 is added"}},
 		{"people list --role power", []string{"石永电", "1 of 6 people"}},
@@ -112,6 +110,8 @@ func TestPeopleCommands(t *testing.T) {
 		{"stations add 南石村 --township 联合镇", nil},
 		{"people add 周敏 --home 南石村 --role 网格员", []string{"周敏 is added"}}, // it has no box yet
 		{"people list --home 南石村", []string{"周敏", "1 of 6 people"}},
+		{"people import NUMBERS --home lianhe-post --check --word 本人手机、联系电话=本人手机", []string{"stands for 本人手机", "139 0013 9003"}},
+		{"people import NUMBERS --home lianhe-post", []string{"--word '本人手机、联系电话=", "! which of", "lianhe-post: 1 people"}}, // a script is not stopped
 		{"people first-admin --dir DIR", []string{"/enrol#"}},
 	} {
 		out, err := hive(t, strings.Fields(strings.NewReplacer("LIST", list, "WRONG", wrong, "NUMBERS", numbers, "DIR", dir).Replace(c.args))...)
@@ -128,7 +128,7 @@ func TestPeopleCommands(t *testing.T) {
 	if out, err := hive(t, "people", "export", "--out", back); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	if out, err := hive(t, "people", "add", "--from", back); err != nil || !strings.Contains(out, "0 new, 0 to be changed, 6 already") {
+	if out, err := hive(t, "people", "add", "--from", back); err != nil || !strings.Contains(out, "0 new, 0 to be changed, 7 already") {
 		t.Errorf("what was exported is read as something else: %v\n%s", err, out)
 	}
 }
