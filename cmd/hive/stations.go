@@ -200,7 +200,7 @@ func (c stationsImportCmd) Run(ctx context.Context, to console) error {
 		return err
 	}
 	return c.importList(ctx, to, at, listJob{
-		kind: "stations", rows: alerts.Text{Zh: "个村庄站点", En: "villages and stations"}, path: c.File, choices: api.ListChoices{Datum: c.Datum},
+		kind: "stations", rows: alerts.Text{Zh: "行", En: "rows"}, path: c.File, choices: api.ListChoices{Datum: c.Datum},
 	})
 }
 

@@ -41,7 +41,7 @@ func groupByVillage(rows []stationRow) {
 		case first == nil:
 			firsts[key] = row
 		case row.Outcome == "" && len(row.grids)+len(row.streets) > 0:
-			row.first, row.Outcome = first, api.RowSame
+			row.first, row.Outcome, row.Notes = first, api.RowSame, nil
 			if at := row.says.Place; at != nil && (first.says.Place == nil || *at != *first.says.Place) {
 				row.note("村的位置只看它的第一行（第 %d 行）。", "the village's place is taken from its first row only, line %d", first.Line)
 			}
