@@ -18,6 +18,10 @@ type Figures struct {
 	Cancelled int `json:"cancelled"`
 	Reopened  int `json:"reopened" doc:"reopened at least once"`
 
+	InVillage  int `json:"in_village,omitempty" doc:"of the resolved: finished by the village, not by a court, a department or the desk"`
+	Unanswered int `json:"unanswered,omitempty" doc:"without an answer; rounds need none"`
+	Unvisited  int `json:"unvisited,omitempty" doc:"rounds and faults that a station raised and nobody went to: no sign of life"`
+
 	Verified   int `json:"verified" doc:"of the resolved: checked by somebody who did not handle it"`
 	FollowedUp int `json:"followed_up" doc:"of the resolved: the reporter was called"`
 	Judged     int `json:"judged" doc:"of the resolved: the verdicts were counted"`
@@ -28,7 +32,7 @@ type Figures struct {
 
 	Tallies map[string]int `json:"tallies,omitempty" doc:"incidents with each result that the county's rules count besides, by its id; absent: none"`
 
-	Answer   Spread `json:"answer" doc:"from raised until the first action of a dispatcher or accepted response; first round only"`
+	Answer   Spread `json:"answer" doc:"from raised until the first action of a dispatcher or accepted response; first round only; without rounds and what its author answered"`
 	Dispatch Spread `json:"dispatch" doc:"from raised until somebody was assigned or accepted; first round only"`
 	Arrival  Spread `json:"arrival" doc:"from dispatched until the first responder was on scene; 0 if somebody was there before; first round only"`
 	Closing  Spread `json:"closing" doc:"from raised until the latest resolution, also for reopened incidents"`
@@ -120,7 +124,7 @@ type Grouping struct {
 type Cover struct {
 	Township string `json:"township"`
 	Stations int    `json:"stations" doc:"the township's stations that have a box"`
-	Raised   int    `json:"raised" doc:"of these, stations where an incident was raised"`
+	Raised   int    `json:"raised" doc:"of these, stations where an incident was raised that is not unvisited"`
 	Reached  int    `json:"reached" doc:"of these, stations where an alarm reached a device"`
 }
 
@@ -165,7 +169,7 @@ func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) R
 	sealed, sealedIDs := r.SealedCategories(), sealedAmong(matters)
 	out := Report{Groupings: []Grouping{}, Coverage: []Cover{}, Few: []Few{}}
 	var counted []*IncidentSummary
-	hidden := map[string]int{}
+	hidden, referred := map[string]int{}, referredThroughMerges(matters)
 	for k := range matters {
 		m := &matters[k]
 		closed := !span.showsSealed(m.Area) && (sealedIDs[m.ID] || slices.Contains(sealed, m.Category))
@@ -180,7 +184,9 @@ func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) R
 		case m.MergedInto != "":
 			out.Duplicates++
 		default:
-			counted = append(counted, m)
+			own := *m
+			own.InVillage = m.InVillage && !referred[m.ID]
+			counted = append(counted, &own)
 		}
 	}
 	if span.HidesSealed() {
@@ -200,13 +206,27 @@ func (r *Rules) Count(matters []IncidentSummary, span Span, stations []Placed) R
 	}
 	raised, reached := map[StationID]bool{}, map[StationID]bool{}
 	for _, m := range counted {
-		raised[m.Station] = true
+		raised[m.Station] = raised[m.Station] || !m.Unvisited
 		for _, s := range m.Reached {
 			reached[s] = true
 		}
 	}
 	out.Coverage, out.Reached = CoverageOf(stations, span, raised, reached), slices.Sorted(maps.Keys(reached))
 	return out
+}
+
+// referredThroughMerges returns the incidents in which a department has part through a merged report: the referral stays with that.
+func referredThroughMerges(list []IncidentSummary) map[IncidentID]bool {
+	into, referred := map[IncidentID]IncidentID{}, map[IncidentID]bool{}
+	for k := range list {
+		into[list[k].ID] = cmp.Or(list[k].MergedInto, into[list[k].ID])
+	}
+	for k := range list {
+		for id := list[k].MergedInto; list[k].Referred && id != "" && !referred[id]; id = into[id] {
+			referred[id] = true
+		}
+	}
+	return referred
 }
 
 // FewOf returns the counts of sealed incidents that a reader without access to them may see. A category that is not
@@ -250,7 +270,7 @@ func CoverageOf(stations []Placed, span Span, raised, reached map[StationID]bool
 	}
 	for _, took := range []map[StationID]bool{raised, reached} {
 		for _, s := range slices.Sorted(maps.Keys(took)) {
-			if !listed[s] {
+			if took[s] && !listed[s] {
 				listed[s] = true
 				stations = append(slices.Clip(stations), Placed{Station: s})
 			}
@@ -289,7 +309,13 @@ func (r *Rules) figuresOf(list []*IncidentSummary) (f Figures) {
 				f.Tally(t.ID, 1)
 			}
 		}
-		answer = addDuration(answer, m.Raised, m.Answered)
+		switch {
+		case m.Untimed:
+		case m.Answered.IsZero():
+			f.Unanswered++
+		default:
+			answer = addDuration(answer, m.Raised, m.Answered)
+		}
 		dispatch = addDuration(dispatch, m.Raised, m.Dispatched)
 		arrival = addDuration(arrival, m.Dispatched, m.Arrived)
 		closing = addDuration(closing, m.Raised, m.Resolved)
@@ -312,6 +338,12 @@ func (f *Figures) count(m *IncidentSummary) {
 	}
 	if m.Rounds > 0 {
 		f.Reopened++
+	}
+	if m.InVillage {
+		f.InVillage++
+	}
+	if m.Unvisited {
+		f.Unvisited++
 	}
 	if !m.Verified.IsZero() {
 		f.Verified++

@@ -25,6 +25,9 @@ type Milestones struct {
 	Closed     time.Time // resolved, void, cancelled or merged
 	Void       bool      // closed as void
 	Code       string    // the outcome with which it was resolved
+
+	Untimed   bool // nobody waited for an answer: it is a round, or its author was the first to act on it
+	Unvisited bool // a station raised it by itself, and nobody has gone there
 }
 
 // Verdicts counts the public's verdicts.
@@ -59,10 +62,12 @@ func (i *Incident) Milestones() Milestones {
 			continue
 		}
 		if k == 0 {
-			m.Raised = l.At
+			m.Raised, m.Untimed = l.At, i.Raised.Source == FromRound
+			m.Unvisited = slices.Contains([]Source{FromRound, FromSilence, FromInputFault}, i.Raised.Source)
 			continue
 		}
-		m.came(l, round == 0)
+		m.came(l, i.Log[0].Event.Actor, round == 0)
+		m.Unvisited = m.Unvisited && !showsVisit(l)
 		m.became(l)
 		if i.reopens(l) {
 			m.Resolved, m.Verified, m.FollowedUp, m.Judged, m.Closed = time.Time{}, time.Time{}, time.Time{}, time.Time{}, time.Time{}
@@ -73,8 +78,14 @@ func (i *Incident) Milestones() Milestones {
 	return m
 }
 
+// showsVisit reports whether somebody went to the place. Taking a round, or putting it off, is not enough.
+func showsVisit(l *Line) bool {
+	b, reports := l.Event.Body.(*Feedback)
+	return reports && b.Done != "postponed" || l.Event.Kind == KindStepped || l.Event.Kind == KindOnScene
+}
+
 // came records the milestones of the first round.
-func (m *Milestones) came(l *Line, firstRound bool) {
+func (m *Milestones) came(l *Line, author PersonID, firstRound bool) {
 	if !firstRound {
 		return
 	}
@@ -85,7 +96,7 @@ func (m *Milestones) came(l *Line, firstRound bool) {
 	}
 	worked := l.Event.Kind == KindFeedback || l.Event.Kind == KindStepped || l.Event.Kind == KindReplied // also without accepting first
 	if m.Answered.IsZero() && (l.answers() || worked) {
-		reach(&m.Answered)
+		m.Answered, m.Untimed = l.At, m.Untimed || l.Event.Actor == author
 	}
 	switch l.Event.Kind {
 	case KindRegistered:

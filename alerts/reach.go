@@ -72,7 +72,9 @@ func (c Category) ReachOf(spots []Spot, heard []ListenerCount, mute []SilentStat
 		s := SpotReach{Spot: spot, Reach: ReachNone}
 		best := math.Inf(1)
 		for _, l := range near {
-			best = min(best, l.At.Distance(spot.At)-spot.Radius)
+			if radians(math.Abs(l.At.Lat-spot.At.Lat))*earthRadius-spot.Radius < best { // far cheaper, and never more than the distance
+				best = min(best, l.At.Distance(spot.At)-spot.Radius)
+			}
 		}
 		unsure := slices.ContainsFunc(mute, func(m SilentStation) bool {
 			return m.At == nil || m.At.Distance(spot.At) <= rings[0]+spot.Radius

@@ -29,6 +29,9 @@ type IncidentSummary struct {
 	Joined []IncidentID // the incidents into which it was ever merged; its seal passes to them
 
 	FirstVerdicts, LastVerdicts Verdicts // of each party
+
+	InVillage bool // by settledInVillage
+	Referred  bool // a department has part in its present round
 }
 
 // Locality is the area in which an incident is counted; empty values are unknown.
@@ -58,14 +61,32 @@ func (m *IncidentSummary) Outcome() Status {
 	return StatusCancelled
 }
 
+// settledInVillage reports whether the village had the last word on i (在村里办完): a station resolved it upon what a handler
+// there reported, and the outcome does not pass it on to a court or an office.
+func settledInVillage(i *Incident, m *IncidentSummary) (settled bool) {
+	reported := false
+	for k := range i.Log {
+		switch l := &i.Log[k]; {
+		case !l.Verdict.Accepted():
+		case l.Event.Kind == KindFeedback, l.Event.Kind == KindPublished:
+			reported = !hasAnyRole(l.By.Roles, dispatchRoles)
+		case l.Event.Kind == KindResolved:
+			settled = reported && l.Event.Actor == ""
+		}
+	}
+	passedOn := m.Referred || slices.Contains([]string{"court", "referred", "handed_department", "handed_police", "handed_service"}, m.Code)
+	return settled && !passedOn && m.Outcome() == StatusResolved && m.Level == LevelVillage
+}
+
 // Summary returns the summary of an incident in a locality.
 func (r *Rules) Summary(i *Incident, at Locality) IncidentSummary {
 	m := IncidentSummary{
 		Cell: i.Cell, ID: i.ID, Category: i.Raised.Category, Grade: i.Grade, Level: r.LevelOf(i), Status: i.Status,
 		Station: i.Home(), Source: i.Raised.Source, Locality: at, Place: i.Raised.Place.Words, Drill: i.Raised.Drill, MigratedTo: i.MigratedTo, MergedInto: i.MergedInto,
-		Rounds: redone(i), Milestones: i.Milestones(), Sealed: r.Sealed(i),
+		Rounds: redone(i), Milestones: i.Milestones(), Sealed: r.Sealed(i), Referred: i.withDepartment(),
 	}
 	m.Verdicts, m.FirstVerdicts, m.LastVerdicts = i.givenVerdicts()
+	m.InVillage = settledInVillage(i, &m)
 	for k := range i.Log {
 		l := &i.Log[k]
 		if m.Entry == 0 {

@@ -59,8 +59,9 @@ func TestTheMonthCountsEveryVerdict(t *testing.T) {
 		act("township-qi", map[string]any{"kind": "reopened", "reason": "灯还不亮"})
 		round(alerts.Satisfied)
 		reads("auditor-jin", "/v1/reports/month.csv?township="+url.QueryEscape("韩村镇"),
-			"群众满意,份,1,全部评价,2,50,", "首次评价满意,份,0,首次评价,1,0,", "最后评价满意,份,1,最后评价,1,100,", "无诉讼村街,个,1,本月有记录的村街,1,",
-			"韩村镇,辛屯村,是,,是,1,是")
+			"群众满意,份,1,全部评价,2,50,", "无诉讼村街,个,1,本月有记录的村街,1,",
+			"韩村镇,辛屯村,是,,否,1,是")
+		reads("auditor-jin", "/v1/reports/figures", `"first_verdicts":{"satisfied":0,"partly":0,"unsatisfied":1`, `"last_verdicts":{"satisfied":1,"partly":0,"unsatisfied":0`)
 		reads("auditor-jin", "/v1/history.csv", ",辛屯村,辛屯村,辛屯村 前街,")
 		reads("auditor-jin", "/v1/reports/coverage.csv", "曹家务乡,0,0,0", "韩村镇,2,1,")
 		reads("auditor-jin", "/v1/reports/month.xlsx?month=2026-13", "query.month")

@@ -95,7 +95,7 @@ func locality(i *alerts.Incident) alerts.Locality {
 
 var people = map[alerts.PersonID][]alerts.Role{
 	"li": {alerts.Dispatcher}, "zhao": {alerts.Dispatcher}, "officer": {alerts.Officer}, "grid": {alerts.GridWorker}, "vol": {alerts.Volunteer},
-	"caller": {alerts.FollowUpCaller}, "qi": {alerts.TownshipCentre}, "kiosk:village": {alerts.KioskRole},
+	"caller": {alerts.FollowUpCaller}, "qi": {alerts.TownshipCentre}, "kiosk:village": {alerts.KioskRole}, "power": {"power", alerts.DepartmentDesk},
 }
 
 // record judges an event as the leader does, and reports the entry.

@@ -26,6 +26,27 @@ func figuresHaveLists(t *testing.T) {
 		c.record(home, in, "post", "caller", &alerts.Rated{Party: alerts.ReporterParty, Satisfaction: verdict, Words: "还行"})
 		c.record(home, in, "post", "caller", &alerts.Judged{})
 	}
+	// The village settles two lamps. A department has part in the second, through a report that two merges have joined to it.
+	var lamps []alerts.IncidentID
+	for range 4 {
+		lamps = append(lamps, c.raise(home, alerts.Raised{Category: "public_facility", Source: alerts.FromKiosk, Place: alerts.Place{Grid: "xinzhuang"}}))
+	}
+	must := func(in alerts.IncidentID, by alerts.PersonID, b alerts.Body) {
+		if v := c.record(home, in, "post", by, b); !v.Accepted() {
+			t.Fatalf("%s: %+v", b.Kind(), v)
+		}
+	}
+	lit := []alerts.Evidence{{Kind: alerts.EvidenceWords, Words: "亮了"}}
+	must(lamps[3], "grid", &alerts.Responded{Step: alerts.KindAccepted})
+	must(lamps[3], "grid", &alerts.Referred{Department: "power", Reason: "请检修"})
+	must(lamps[3], "li", &alerts.Merged{Into: lamps[2]})
+	must(lamps[2], "li", &alerts.Merged{Into: lamps[1]})
+	must(lamps[3], "power", &alerts.Replied{Department: "power", Step: alerts.ReplyAnswered, Words: "接好了"})
+	for _, in := range lamps[:2] {
+		must(in, "grid", &alerts.Responded{Step: alerts.KindAccepted})
+		must(in, "grid", &alerts.Feedback{Words: "修好了", Done: "repaired", Evidence: lit})
+		must(in, "", &alerts.Resolved{Code: "repaired"})
+	}
 	wait(t, k)
 	seen := map[alerts.Figure]int{}
 	for reader, span := range map[string]alerts.Span{
@@ -51,6 +72,9 @@ func figuresHaveLists(t *testing.T) {
 			}
 		}
 		a := r.All
+		if counted := c.rules.Count(c.incidents(), span, nil).All.InVillage; a.InVillage != 1 || counted != 1 {
+			t.Errorf("%s: %d settled in the village, by the audit %d", reader, a.InVillage, counted)
+		}
 		for figure, want := range verdictFigures(a.Verdicts, a.FirstVerdicts, a.LastVerdicts) {
 			check(alerts.Search{Figure: figure}, want)
 		}
@@ -61,7 +85,8 @@ func figuresHaveLists(t *testing.T) {
 		for figure, want := range map[alerts.Figure]int{
 			alerts.FigureAll: a.Incidents, alerts.FigureOpen: a.Open, alerts.FigureResolved: a.Resolved, alerts.FigureVoid: a.Void,
 			alerts.FigureCancelled: a.Cancelled, alerts.FigureReopened: a.Reopened, alerts.FigureMerged: r.Duplicates, alerts.FigureAnswered: a.Answer.N,
-			"unanswered": a.Incidents - a.Answer.N, "dispatched": a.Dispatch.N, "arrived": a.Arrival.N, "verified": a.Verified, "followed_up": a.FollowedUp, "judged": a.Judged,
+			"unanswered": a.Unanswered, "valid": a.Open + a.Resolved, "in_village": a.InVillage,
+			"dispatched": a.Dispatch.N, "arrived": a.Arrival.N, "verified": a.Verified, "followed_up": a.FollowedUp, "judged": a.Judged,
 		} {
 			check(alerts.Search{Figure: figure}, want)
 		}
@@ -73,7 +98,7 @@ func figuresHaveLists(t *testing.T) {
 		for _, g := range r.Groupings {
 			for _, row := range g.Groups {
 				if row.Key == "dispute" {
-					check(alerts.Search{Figure: "tally_base", Tally: "court"}, row.Incidents)
+					check(alerts.Search{Figure: "tally_base", Tally: "court"}, row.Open+row.Resolved)
 				}
 			}
 			if g.By == alerts.ByTownship || g.By == alerts.ByVillage {

@@ -188,7 +188,7 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 		}
 		out.Groupings = append(out.Groupings, alerts.Grouping{By: by, Groups: groups})
 	}
-	raised, err := c.stations("SELECT DISTINCT station FROM matter WHERE " + c.text)
+	raised, err := c.stations("SELECT DISTINCT station FROM matter WHERE NOT unvisited AND " + c.text)
 	if err != nil {
 		return out, err
 	}
@@ -200,7 +200,14 @@ func report(ctx context.Context, tx *sql.Tx, t Tables, span alerts.Span) (alerts
 	return out, nil
 }
 
-const townshipAndVillage = "LTRIM(township || ' ' || village)"
+// SQL expressions that the figures share with their lists.
+const (
+	townshipAndVillage = "LTRIM(township || ' ' || village)"
+	valid              = "outcome NOT IN ('void', 'cancelled')"
+	unanswered         = "answered IS NULL AND NOT untimed"
+	inVillage          = `in_village AND incident NOT IN (WITH RECURSIVE up (target) AS (SELECT merged_into FROM matter WHERE referred = 1
+		UNION SELECT merged_into FROM matter JOIN up ON incident = target) SELECT target FROM up)`
+)
 
 // columnOf returns the SQL expression for a dimension.
 func columnOf(by alerts.Dimension, namesakes []string) string {
@@ -266,12 +273,13 @@ func (c query) groups(column string, took map[string]*durations, tallies []alert
 		sums += ", SUM(" + tallyCondition(t) + ")"
 	}
 	err := c.each(`SELECT `+column+`, COUNT(*), SUM(outcome = ''), SUM(outcome = 'resolved'), SUM(outcome = 'void'), SUM(outcome = 'cancelled'),
+		SUM(`+inVillage+`), SUM(`+unanswered+`), SUM(unvisited),
 		SUM(rounds > 0), COUNT(verified), COUNT(followed_up), COUNT(judged), SUM(satisfied), SUM(partly), SUM(unsatisfied), SUM(no_opinion),
 		SUM(first_satisfied), SUM(first_partly), SUM(first_unsatisfied), SUM(first_no_opinion),
 		SUM(last_satisfied), SUM(last_partly), SUM(last_unsatisfied), SUM(last_no_opinion)`+sums+`
 		FROM matter WHERE `+c.text+` GROUP BY 1`, func(scan func(...any) error) error {
 		var g alerts.Group
-		to := []any{&g.Key, &g.Incidents, &g.Open, &g.Resolved, &g.Void, &g.Cancelled, &g.Reopened, &g.Verified, &g.FollowedUp, &g.Judged}
+		to := []any{&g.Key, &g.Incidents, &g.Open, &g.Resolved, &g.Void, &g.Cancelled, &g.InVillage, &g.Unanswered, &g.Unvisited, &g.Reopened, &g.Verified, &g.FollowedUp, &g.Judged}
 		for _, v := range []*alerts.Verdicts{&g.Verdicts, &g.FirstVerdicts, &g.LastVerdicts} {
 			to = append(to, &v.Satisfied, &v.Partly, &v.Unsatisfied, &v.NoOpinion)
 		}
@@ -297,7 +305,7 @@ func (c query) groups(column string, took map[string]*durations, tallies []alert
 func tallyCondition(t alerts.Tally) string {
 	which := oneOf("code", t.Codes)
 	if len(t.Codes) == 0 {
-		which = "outcome NOT IN ('void', 'cancelled') AND NOT " + oneOf("code", t.Except)
+		which = valid + " AND NOT " + oneOf("code", t.Except)
 	}
 	if len(t.Categories) == 0 {
 		return which
@@ -316,7 +324,7 @@ func (c query) durations(namesakes []string) (map[alerts.Dimension]map[string]*d
 		out[by] = map[string]*durations{}
 		columns += columnOf(by, namesakes) + ", "
 	}
-	err := c.each(`SELECT `+columns+`answered - raised, dispatched - raised, MAX(0, arrived - dispatched), resolved - raised FROM matter WHERE `+c.text, func(scan func(...any) error) error {
+	err := c.each(`SELECT `+columns+`IIF(untimed, NULL, answered - raised), dispatched - raised, MAX(0, arrived - dispatched), resolved - raised FROM matter WHERE `+c.text, func(scan func(...any) error) error {
 		keys := make([]string, len(alerts.Dimensions))
 		var took [4]sql.NullInt64
 		to := make([]any, 0, len(keys)+len(took))

@@ -1,7 +1,7 @@
 package history
 
 // schemaVersion changes with the tables below and with what is written into them. Files of other versions are rebuilt.
-const schemaVersion = 10
+const schemaVersion = 11
 
 // Times are Unix milliseconds by the leader's clock; NULL: not reached. No column names a person.
 const schema = `
@@ -17,10 +17,12 @@ CREATE TABLE matter (
 	first_satisfied INTEGER NOT NULL, first_partly INTEGER NOT NULL, first_unsatisfied INTEGER NOT NULL, first_no_opinion INTEGER NOT NULL,
 	last_satisfied INTEGER NOT NULL, last_partly INTEGER NOT NULL, last_unsatisfied INTEGER NOT NULL, last_no_opinion INTEGER NOT NULL,
 	area TEXT NOT NULL, source TEXT NOT NULL, sealed INTEGER NOT NULL, parts TEXT NOT NULL,
+	untimed INTEGER NOT NULL, unvisited INTEGER NOT NULL, in_village INTEGER NOT NULL, referred INTEGER NOT NULL,
 	UNIQUE (incident, cell)
 );
 CREATE INDEX matter_raised ON matter (raised DESC, incident DESC, cell DESC);
 CREATE INDEX matter_sealed ON matter (incident) WHERE sealed = 1;
+CREATE INDEX matter_referred ON matter (merged_into) WHERE referred = 1;
 CREATE TABLE joined (
 	incident TEXT NOT NULL, target TEXT NOT NULL,
 	PRIMARY KEY (incident, target)

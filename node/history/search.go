@@ -73,10 +73,16 @@ func figureCondition(r *alerts.Rules, s alerts.Search) string {
 		return counted + " AND outcome = " + quoted(string(s.Figure))
 	case alerts.FigureReopened:
 		return counted + " AND rounds > 0"
-	case alerts.FigureAnswered, "dispatched", "verified", "followed_up", "judged":
+	case "in_village":
+		return counted + " AND " + inVillage
+	case "valid":
+		return counted + " AND " + valid
+	case alerts.FigureAnswered:
+		return counted + " AND answered IS NOT NULL AND NOT untimed"
+	case "dispatched", "verified", "followed_up", "judged":
 		return counted + " AND " + string(s.Figure) + " IS NOT NULL"
 	case "unanswered":
-		return counted + " AND answered IS NULL"
+		return counted + " AND " + unanswered
 	case "arrived":
 		return counted + " AND arrived - dispatched IS NOT NULL"
 	case alerts.FigureTally, "tally_base":
@@ -87,7 +93,7 @@ func figureCondition(r *alerts.Rules, s alerts.Search) string {
 		case s.Figure == alerts.FigureTally:
 			return counted + " AND " + tallyCondition(r.Tallies[k])
 		case len(r.Tallies[k].Categories) > 0:
-			return counted + " AND " + oneOf("category", r.Tallies[k].Categories)
+			return counted + " AND " + valid + " AND " + oneOf("category", r.Tallies[k].Categories)
 		}
 		return counted
 	}
@@ -118,7 +124,7 @@ func scanFound(scan func(...any) error) (f alerts.FoundIncident, err error) {
 		&at[5], &at[6], &at[7], &at[8], &at[9], &m.Void, &m.Code, &m.Satisfied, &m.Partly, &m.Unsatisfied, &m.NoOpinion,
 		&m.FirstVerdicts.Satisfied, &m.FirstVerdicts.Partly, &m.FirstVerdicts.Unsatisfied, &m.FirstVerdicts.NoOpinion,
 		&m.LastVerdicts.Satisfied, &m.LastVerdicts.Partly, &m.LastVerdicts.Unsatisfied, &m.LastVerdicts.NoOpinion,
-		&m.Area, &m.Source, &m.Sealed)
+		&m.Untimed, &m.Unvisited, &m.InVillage, &m.Referred, &m.Area, &m.Source, &m.Sealed)
 	m.Entry, m.Last = uint64(entry), uint64(last)
 	m.Raised = time.UnixMilli(raised).UTC()
 	for k, to := range []*time.Time{&m.Answered, &m.Registered, &m.Graded, &m.Dispatched, &m.Arrived, &m.Resolved, &m.Verified, &m.FollowedUp, &m.Judged, &m.Closed} {

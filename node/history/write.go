@@ -50,7 +50,7 @@ const columns = `cell, incident, entry, last, category, grade, level, status, ou
 	drill, moved_to, merged_into, rounds, raised, answered, registered, graded, dispatched, arrived, resolved, verified,
 	followed_up, judged, closed, void, code, satisfied, partly, unsatisfied, no_opinion,
 	first_satisfied, first_partly, first_unsatisfied, first_no_opinion, last_satisfied, last_partly, last_unsatisfied, last_no_opinion,
-	area, source, sealed`
+	untimed, unvisited, in_village, referred, area, source, sealed`
 
 func (r *row) values() []any {
 	return []any{
@@ -61,7 +61,7 @@ func (r *row) values() []any {
 		millis(r.Judged), millis(r.Closed), r.Void, r.Code, r.Satisfied, r.Partly, r.Unsatisfied, r.NoOpinion,
 		r.FirstVerdicts.Satisfied, r.FirstVerdicts.Partly, r.FirstVerdicts.Unsatisfied, r.FirstVerdicts.NoOpinion,
 		r.LastVerdicts.Satisfied, r.LastVerdicts.Partly, r.LastVerdicts.Unsatisfied, r.LastVerdicts.NoOpinion,
-		r.Area, string(r.Source), r.Sealed,
+		r.Untimed, r.Unvisited, r.InVillage, r.Referred, r.Area, string(r.Source), r.Sealed,
 	}
 }
 

@@ -152,7 +152,7 @@ type SearchInput struct {
 	SpanInput
 	Status string `query:"status" enum:"reported,registered,graded,returned,reopened,dispatched,handling,resolved,void,cancelled,merged,verified,followed_up,judged,archived" doc:"current status"`
 	Grid   string `query:"grid" maxLength:"64"`
-	Figure string `query:"figure" enum:"matters,open,resolved,void,cancelled,reopened,duplicates,answered,unanswered,dispatched,arrived,verified,followed_up,judged,tally,tally_base,rated,satisfied,partly,unsatisfied,no_opinion,first_rated,first_satisfied,first_partly,first_unsatisfied,first_no_opinion,last_rated,last_satisfied,last_partly,last_unsatisfied,last_no_opinion" doc:"only the incidents behind this figure of /v1/reports/figures; tally_base: all of a tally's categories; from rated on: those with such a verdict"`
+	Figure string `query:"figure" enum:"matters,valid,open,resolved,in_village,void,cancelled,reopened,duplicates,answered,unanswered,dispatched,arrived,verified,followed_up,judged,tally,tally_base,rated,satisfied,partly,unsatisfied,no_opinion,first_rated,first_satisfied,first_partly,first_unsatisfied,first_no_opinion,last_rated,last_satisfied,last_partly,last_unsatisfied,last_no_opinion" doc:"only the incidents behind this figure of /v1/reports/figures; valid: neither void nor cancelled; tally_base: the valid ones of a tally's categories, or all if it names none; from rated on: those with such a verdict"`
 	Tally  string `query:"tally" maxLength:"64" doc:"with the figures tally and tally_base: its id in the rules"`
 	Lacks  string `query:"lacks" enum:"township,village" doc:"only incidents for which this is unknown"`
 	Drill  string `query:"drill" enum:"without,with,only" default:"without"`

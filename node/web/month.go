@@ -27,7 +27,7 @@ type monthVillagesOutput struct {
 		Villages []monthly.VillageMonth `json:"villages" doc:"those wholly in the reader's area"`
 		Partial  bool                   `json:"partial,omitempty" doc:"this station lacks the record of some of them"`
 
-		Bases map[string][]string `json:"bases" doc:"by tally, the categories whose incidents are its denominator; absent: all"`
+		Bases map[string][]string `json:"bases" doc:"by tally, the categories whose incidents, if neither void nor cancelled, are its denominator; absent: all"`
 	}
 }
 
@@ -98,6 +98,9 @@ func (s *historyServer) month(ctx context.Context, c *call, in *monthInput) (*mo
 	if in.Township != "" && !county.HasTownship(in.Township) {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "the county has no such township", "give its name as in /v1/stations, or none for the county").At("query.township")
 	}
+	s.silence.watchBriefly()
+	awaitPresence(ctx, s.members, s.silence.responders)
+	county.Heard, county.Mute = s.silence.listeners()
 	r := &monthly.Report{
 		County: s.countyTitle, Span: span, Made: now, Tallies: county.Rules.Tallies, Categories: map[string]alerts.Text{},
 		Partial: s.lacksRecord(in.Township), English: in.Language == "en",

@@ -30,6 +30,7 @@ type historyServer struct {
 	incidents   Incidents
 	homes       homes
 	phones      *phoneDirectory
+	silence     *silenceServer
 	countyTitle string
 	now         func() time.Time
 }
@@ -37,7 +38,7 @@ type historyServer struct {
 func newHistoryServer(p *parts) *historyServer {
 	return &historyServer{
 		members: p.members, county: p.county, readLog: p.readLog, changes: p.changes, history: p.history, recorder: p.recorder,
-		incidents: p.incidents, homes: p.homes, phones: p.phoneDirectory, countyTitle: p.countyTitle, now: p.now,
+		incidents: p.incidents, homes: p.homes, phones: p.phoneDirectory, silence: newSilenceServer(p), countyTitle: p.countyTitle, now: p.now,
 	}
 }
 

@@ -146,24 +146,32 @@ func (s *silenceServer) silenceOf(id string, cat alerts.Category) SilenceMap {
 	for _, l := range territory.NamedPlaces() {
 		spots = append(spots, alerts.Spot{Name: l.Name, Kind: "landmark", At: l.Point})
 	}
-	said := s.responders.Presences()
-	var heard []alerts.ListenerCount
-	for _, p := range said {
-		heard = append(heard, p.Listeners...)
-	}
 	spots = append(spots, s.homes.unmapped(territory)...)
-	var mute []alerts.SilentStation
 	for _, st := range s.members.Stations() {
 		if st.Place != nil {
 			spots = append(spots, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
 		}
-		if !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID }) {
-			mute = append(mute, alerts.SilentStation{Station: st.ID, At: st.Place})
-			b.Mute = append(b.Mute, st.ID)
-		}
+	}
+	heard, mute := s.listeners()
+	for _, st := range mute {
+		b.Mute = append(b.Mute, st.Station)
 	}
 	for _, x := range cat.ReachOf(spots, heard, mute) {
 		b.Spots = append(b.Spots, SilentSpot{x.Name, x.Kind, x.At, x.Radius, x.Reach, x.Ring})
 	}
 	return b
+}
+
+// listeners returns who is connected now, and the stations that have not said.
+func (s *silenceServer) listeners() (heard []alerts.ListenerCount, mute []alerts.SilentStation) {
+	said := s.responders.Presences()
+	for _, p := range said {
+		heard = append(heard, p.Listeners...)
+	}
+	for _, st := range s.members.Stations() {
+		if !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID }) {
+			mute = append(mute, alerts.SilentStation{Station: st.ID, At: st.Place})
+		}
+	}
+	return heard, mute
 }

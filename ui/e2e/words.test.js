@@ -157,7 +157,7 @@ inSmallCounty((seats) => {
       await auditor.getByRole('button', { name: '并案 1 件' }).click();
       await auditor.getByRole('status').getByText('1 件', { exact: true }).waitFor();
       await auditor.getByRole('button', { name: '返回统计' }).click();
-      for (const set of ['件数', '核查与评判', '首次与最后评价', '办成的事', '用时']) {
+      for (const set of ['件数', '核查与评判', '办成的事', '用时']) {
         await auditor.getByRole('button', { name: set }).click();
         const heads = auditor.getByRole('region', { name: '合计' }).getByRole('columnheader');
         for (const head of await heads.all()) assert.ok((await head.boundingBox()).height < 64, `a heading of ${set} takes two lines at most`);

@@ -10,15 +10,15 @@ import (
 // Coverage recounts a report's coverage for the stations that have a box, which history cannot tell from the record. A township
 // without any keeps its row.
 func Coverage(r alerts.Report, span alerts.Span, boxes []alerts.Placed) []alerts.Cover {
-	var byStation []alerts.Group
+	active := map[string]bool{}
 	for _, g := range r.Groupings {
-		if g.By == alerts.ByStation {
-			byStation = g.Groups
+		for _, row := range g.Groups {
+			active[row.Key] = active[row.Key] || g.By == alerts.ByStation && row.Incidents > row.Unvisited
 		}
 	}
 	raised, reached := map[alerts.StationID]bool{}, map[alerts.StationID]bool{}
 	for _, box := range boxes {
-		_, raised[box.Station] = slices.BinarySearchFunc(byStation, string(box.Station), func(g alerts.Group, id string) int { return strings.Compare(g.Key, id) })
+		raised[box.Station] = active[string(box.Station)]
 		_, reached[box.Station] = slices.BinarySearch(r.Reached, box.Station)
 	}
 	rows := alerts.CoverageOf(boxes, span, raised, reached)

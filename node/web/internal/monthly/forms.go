@@ -92,8 +92,8 @@ func (r *Report) grouped(name, head string, by alerts.Dimension, keys []string, 
 			f.Rows = append(f.Rows, r.groupRow(nameOf(key), now[key], before[key]))
 		}
 	}
-	f.Notes = append(f.Notes, r.say("应答用时：有人应答的事项里，一半不超过这个时间。满意率＝满意÷群众评价。空格表示没有可统计的。排列不分先后。",
-		"Time to answer is the median of the answered. Satisfied (%) is of the verdicts. An empty cell had nothing to count. The order is no ranking."))
+	f.Notes = append(f.Notes, r.say("应答用时：有人应答的事项里，一半不超过这个时间。满意率＝满意（含基本满意）÷群众评价。空格表示没有可统计的。排列不分先后。",
+		"Time to answer is the median of the answered. Satisfied (%) is of the verdicts, and includes partly satisfied. An empty cell had nothing to count. The order is no ranking."))
 	return f
 }
 
@@ -118,8 +118,8 @@ func (r *Report) villageNotes() []string {
 	notes := []string{r.say("建成：有人员（网格员、网格长、信息员或村干部）、有网格、有上报渠道（站点设备或手机能打开的上报码），按制表当天计。",
 		"Set up: has people (a grid worker, grid leader, informant or cadre), a grid, and a way to report (a box, or a code that phones can open), on the day of this report.")}
 	for _, t := range r.villageTallies() {
-		notes = append(notes, fmt.Sprintf(r.say("%s：本月有记录、其中没有“%s”的村街。只依据本系统的记录；没有记录的村街另列。",
-			"%s: those with records this month, none of them “%s”. Only this system's records count; villages without any are set apart."), r.text(t.None), r.text(t.Name)))
+		notes = append(notes, fmt.Sprintf(r.say("%s：本月有记录、其中没有“%s”的村街。只依据本系统的记录；没有记录的村街另列，没人去的定期任务不算记录。",
+			"%s: those with records this month, none of them “%s”. Only this system's records count; villages without any, or only with rounds that nobody went on, are set apart."), r.text(t.None), r.text(t.Name)))
 	}
 	return notes
 }
@@ -181,6 +181,7 @@ func (r *Report) villages() sheet.Form {
 	if rest := r.Now.All.Incidents - incidents; rest > 0 {
 		f.Notes = append(f.Notes, fmt.Sprintf(r.say("另有 %d 件事项不在这些村街。", "%d more incidents lie in none of these villages."), rest))
 	}
-	f.Notes = append(f.Notes, r.villageNotes()...)
+	f.Notes = append(append(f.Notes, r.villageNotes()...), r.say("报警附近有人听到：制表那一刻静默地图的结果，不是统计期间的情况。全村第一波都有在线的设备才算。",
+		"An alarm is heard: by the map of silence when this report was made, not in its period. The first wave reaches a connected device in all of the village."))
 	return f
 }

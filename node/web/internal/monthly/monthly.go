@@ -60,9 +60,13 @@ func (s share) percent() any {
 	return float64(perMille) / 10
 }
 
+// satisfied is the one rate of satisfaction. 基本满意 counts for it, as in county offices.
 func satisfied(v alerts.Verdicts) share {
-	return share{v.Satisfied, v.Satisfied + v.Partly + v.Unsatisfied}
+	return share{v.Satisfied + v.Partly, v.Satisfied + v.Partly + v.Unsatisfied}
 }
+
+// valid counts the incidents that were neither void nor cancelled.
+func valid(f alerts.Figures) int { return f.Open + f.Resolved }
 
 // median is a cell in whole seconds; empty if nothing was measured.
 func median(s alerts.Spread) any {

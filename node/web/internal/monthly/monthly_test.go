@@ -1,6 +1,8 @@
 package monthly
 
 import (
+	"fmt"
+	"math/rand/v2"
 	"strings"
 	"testing"
 	"time"
@@ -32,6 +34,7 @@ func march(t *testing.T) *Report {
 			{Home: "post", Grids: []string{"east-1"}, Roles: []alerts.Role{alerts.GridWorker}}, {Home: "west", Roles: []alerts.Role{alerts.GridWorker}},
 			{Home: "far"}, // has left
 		},
+		Heard:   []alerts.ListenerCount{{At: *at(116), Roles: []alerts.Role{alerts.GridWorker}, N: 1}, {At: *at(116.112), Roles: []alerts.Role{alerts.GridWorker}, N: 1}},
 		HasCode: func(id alerts.StationID) bool { return id == "west" },
 	}
 	first := time.Date(2026, 3, 1, 0, 0, 0, 0, alerts.ChinaTime)
@@ -63,7 +66,7 @@ func TestTheReportNamesItsDenominatorsAndWhatVillagesLack(t *testing.T) {
 	for _, want := range []string{
 		"永清县2026年3月平安建设月报", "2026-03-01 至 2026-03-31", "引导诉讼,件,1,矛盾纠纷,2,50,",
 		"无诉讼村街,个,1,本月有记录的村街,2,50,", "本月没有记录的村街,个,2,全部村街,4,50,", "建成村街（建设率）,个,1,全部村街,4,25,", "甲镇,3,1,33.3,2,1,0",
-		"甲镇,东村,是,,是,1,否", "甲镇,西村,否,网格,是,0,没有记录", "甲镇,小庄,否,人员、网格、上报渠道,是,", "乙乡,东村,否,人员、网格、上报渠道,否,1,是", "另有 1 件事项不在这些村街",
+		"甲镇,东村,是,,是,1,否", "甲镇,西村,否,网格,否,0,没有记录", "甲镇,小庄,否,人员、网格、上报渠道,是,", "乙乡,东村,否,人员、网格、上报渠道,否,1,是", "另有 1 件事项不在这些村街",
 	} {
 		if !strings.Contains(file.String(), want) {
 			t.Errorf("%s is missing in\n%s", want, file.String())
@@ -80,6 +83,35 @@ func TestEveryCellHasItsHeaderInBothLanguages(t *testing.T) {
 					t.Errorf("%v stands under %v", row, f.Headers)
 				}
 			}
+		}
+	}
+}
+
+// Every grid of a village must hear the first wave, here among 400 villages and 5,000 phones that leave the north empty.
+func TestALargeCountyIsHeardAsOnTheMapOfSilence(t *testing.T) {
+	fire := alerts.Category{Rings: []float64{1000, 3000}, Wakes: []alerts.Role{alerts.Volunteer}, Order: 2}
+	county := County{Rules: &alerts.Rules{Categories: map[string]alerts.Category{"fire": fire, "a": {Rings: []float64{8000}, Wakes: fire.Wakes}, "b": {Order: 1}}}}
+	rng := rand.New(rand.NewPCG(1, 2))
+	for range 5000 {
+		county.Heard = append(county.Heard, alerts.ListenerCount{At: alerts.Point{Lon: 116 + rng.Float64()*0.4, Lat: 39 + rng.Float64()*0.2}, Roles: fire.Wakes, N: 1})
+	}
+	var areas []alerts.Area
+	for k := range 400 {
+		id := fmt.Sprint(k)
+		areas = append(areas, alerts.Area{ID: id, Name: id, Kind: alerts.AreaVillage})
+		for g := range 2 {
+			at := &alerts.Point{Lon: 116 + float64(k%20)*0.02, Lat: 39 + float64(k/20+g)*0.02}
+			areas = append(areas, alerts.Area{ID: fmt.Sprint(id, "-", g), Name: "网格", Kind: alerts.AreaGrid, Parent: id, Centre: at, Radius: 300})
+		}
+	}
+	county.Territory = alerts.Territory{Areas: areas}.Indexed()
+	list, err := county.Villages(alerts.Span{}, func(alerts.Span) (alerts.Report, error) { return alerts.Report{}, nil })
+	if err != nil || len(list) != 400 {
+		t.Fatal(len(list), err)
+	}
+	for k, v := range list {
+		if v.Unheard != (k >= 200) {
+			t.Errorf("village %s: unheard is %v", v.Name, v.Unheard)
 		}
 	}
 }

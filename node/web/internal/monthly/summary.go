@@ -40,8 +40,10 @@ func (r *Report) summary() sheet.Form {
 	f.Notes = slices.Concat(f.Notes, []string{
 		fmt.Sprintf(r.say("事项按上报日期归入各月，办理情况计至制表时。演练 %d 件、已并案的重复上报 %d 件未计入。",
 			"An incident counts in the month of its report, as it stands now. %d drills and %d merged reports are not counted."), r.Now.Drills, r.Now.Duplicates),
-		fmt.Sprintf(r.say("评价一经给出就计入，重办前的也算；首次、最后评价每件事每人各算一份。未表态的 %d 份不计入基数。",
-			"Every verdict counts, also one before a reopening; first and last count each party once. %d without an opinion are left out."), now.Verdicts.NoOpinion),
+		fmt.Sprintf(r.say("群众满意含基本满意。评价一经给出就计入，重办前的也算。未表态的 %d 份不计入基数。",
+			"Satisfied includes partly satisfied. Every verdict counts, also one before a reopening. %d without an opinion are left out."), now.Verdicts.NoOpinion),
+		r.say("在村里办完不含法院、部门或调度台办结的。以类别为基数时不含不予受理和已撤销的。应答不含定期任务和自报自办的事项。",
+			"What a court, department or desk finished is not settled in the village. A category's base has nothing void or cancelled. Answers leave out rounds and own entries."),
 	}, r.villageNotes(), []string{"", r.say("填表人：＿＿＿＿＿＿　　审核人：＿＿＿＿＿＿　　单位（盖章）：", "Made by: ____________   Checked by: ____________   Seal:")})
 	return f
 }
@@ -56,30 +58,25 @@ func (r *Report) figures(of alerts.Report) []figure {
 		{r.say("不予受理", "Void"), cases, all, share{a.Void, a.Incidents}},
 		{r.say("已撤销", "Cancelled"), cases, all, share{a.Cancelled, a.Incidents}},
 		{r.say("重办过", "Reopened"), cases, all, share{a.Reopened, a.Incidents}},
-		{r.say("没有应答记录", "No answer recorded"), cases, all, share{a.Incidents - a.Answer.N, a.Incidents}},
-		{r.say("在村里办完", "Settled in the village"), cases, r.say("已办结的事项", "resolved incidents"), share{groups(of, alerts.ByLevel)[string(alerts.LevelVillage)].Resolved, a.Resolved}},
-		{r.say("矛盾纠纷办结", "Disputes resolved"), cases, r.say("矛盾纠纷", "disputes"), share{categories["dispute"].Resolved, categories["dispute"].Incidents}},
+		{r.say("没有应答记录", "No answer recorded"), cases, all, share{a.Unanswered, a.Incidents}},
+		{r.say("在村里办完", "Settled in the village"), cases, r.say("已办结的事项", "resolved incidents"), share{a.InVillage, a.Resolved}},
+		{r.say("矛盾纠纷办结", "Disputes resolved"), cases, r.say("矛盾纠纷", "disputes"), share{categories["dispute"].Resolved, valid(categories["dispute"])}},
 	}
 	for _, t := range r.Tallies {
-		s := share{n: a.Tallies[t.ID]}
-		for id, f := range categories {
-			if len(t.Categories) == 0 || slices.Contains(t.Categories, id) {
-				s.of += f.Incidents
-			}
+		s, names := share{n: a.Tallies[t.ID]}, []string{}
+		if len(t.Categories) == 0 {
+			s.of = a.Incidents
 		}
-		var names []string
 		for _, id := range t.Categories {
-			names = append(names, r.text(r.Categories[id]))
+			s.of, names = s.of+valid(categories[id]), append(names, r.text(r.Categories[id]))
 		}
 		out = append(out, figure{r.text(t.Name), cases, cmp.Or(strings.Join(names, r.say("、", ", ")), all), s})
 	}
 	verdicts, given, content := r.say("份", "verdicts"), r.say("全部评价", "all verdicts"), satisfied(a.Verdicts)
 	return append(out,
 		figure{r.say("群众满意", "Satisfied"), verdicts, given, content},
-		figure{r.say("基本满意", "Partly satisfied"), verdicts, given, share{a.Verdicts.Partly, content.of}},
+		figure{r.say("其中基本满意", "Of these, partly"), verdicts, given, share{a.Verdicts.Partly, content.of}},
 		figure{r.say("不满意", "Not satisfied"), verdicts, given, share{a.Verdicts.Unsatisfied, content.of}},
-		figure{r.say("首次评价满意", "Satisfied at first"), verdicts, r.say("首次评价", "first verdicts"), satisfied(a.FirstVerdicts)},
-		figure{r.say("最后评价满意", "Satisfied at last"), verdicts, r.say("最后评价", "last verdicts"), satisfied(a.LastVerdicts)},
 	)
 }
 

@@ -2,6 +2,8 @@ package monthly
 
 import (
 	"cmp"
+	"maps"
+	"math"
 	"slices"
 
 	"hivemesh/alerts"
@@ -21,9 +23,10 @@ type VillageMonth struct {
 	Name      string         `json:"name"`
 	Township  string         `json:"township"`
 	Incidents int            `json:"matters"`
+	Unvisited int            `json:"unvisited,omitempty" doc:"as in the figures; a village with nothing else has no records"`
 	Tallies   map[string]int `json:"tallies,omitempty" doc:"as in the figures"`
 	Lacks     []string       `json:"lacks" enum:"people,grids,way" doc:"people: a grid worker, grid leader, informant or cadre; grids: one in the territory; way: a box, or a report code that phones can open"`
-	Unheard   bool           `json:"unheard,omitempty" doc:"an alarm's first wave would find no box and nobody at home there"`
+	Unheard   bool           `json:"unheard,omitempty" doc:"now, whatever the month: by /v1/silence for the kiosk's first alarm, the first wave is not heard in all of it"`
 }
 
 // County is the county as it is today.
@@ -33,14 +36,20 @@ type County struct {
 	Boxes, Planned []api.StationInfo
 	People         []alerts.Person
 	HasCode        func(alerts.StationID) bool // phones can open its report code
+	Heard          []alerts.ListenerCount
+	Mute           []alerts.SilentStation
 }
 
 // Villages returns the villages of a span that lie wholly in the reader's area, by township. count is asked for each township,
 // since villages of two may share a name.
 func (c County) Villages(span alerts.Span, count func(alerts.Span) (alerts.Report, error)) ([]VillageMonth, error) {
-	s, out := c.survey(), []VillageMonth{}
-	counted := map[string]map[string]alerts.Figures{}
-	for _, v := range s.list.All {
+	var listed []alerts.ListedStation
+	for _, st := range slices.Concat(c.Boxes, c.Planned) {
+		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Township: st.Township, Place: st.Place})
+	}
+	list, out := villages.New(c.Territory, listed), []VillageMonth{}
+	lacks, heard, counted := c.lacks(list), c.heardIn(list), map[string]map[string]alerts.Figures{}
+	for _, v := range list.All {
 		if span.Township != "" && v.Township != span.Township || !c.inScope(v, span.Scope) {
 			continue
 		}
@@ -54,7 +63,7 @@ func (c County) Villages(span alerts.Span, count func(alerts.Span) (alerts.Repor
 			counted[v.Township] = groups(r, alerts.ByVillage)
 		}
 		f := counted[v.Township][v.Name]
-		out = append(out, VillageMonth{v.Name, v.Township, f.Incidents, f.Tallies, s.lacks(v), !s.hears(v)})
+		out = append(out, VillageMonth{v.Name, v.Township, f.Incidents, f.Unvisited, f.Tallies, lacks[v], !heard[v]})
 	}
 	slices.SortStableFunc(out, func(a, b VillageMonth) int { return cmp.Compare(a.Township, b.Township) })
 	return out, nil
@@ -82,82 +91,57 @@ func (c County) inScope(v *villages.Village, scope *alerts.Scope) bool {
 	return a != nil && slices.Contains(scope.Areas, a.ID)
 }
 
-// survey says what each village has.
-type survey struct {
-	list                  *villages.List
-	staffed, boxed, woken map[*villages.Village]bool
-	hasCode               func(alerts.StationID) bool
-	listeners             []alerts.Point // boxes, and the homes of people whom an alarm calls
-	ring                  float64        // metres
-}
-
-func (c County) survey() survey {
-	var listed []alerts.ListedStation
-	for _, st := range slices.Concat(c.Boxes, c.Planned) {
-		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Township: st.Township, Place: st.Place})
-	}
-	type set = map[*villages.Village]bool
-	ring, wakes := firstWave(c.Rules)
-	s := survey{list: villages.New(c.Territory, listed), staffed: set{}, boxed: set{}, woken: set{}, hasCode: c.HasCode, ring: ring}
-	listens := map[alerts.StationID]bool{}
+// lacks returns what each village still needs to be set up.
+func (c County) lacks(list *villages.List) map[*villages.Village][]string {
+	staffed, boxed := map[*villages.Village]bool{}, map[*villages.Village]bool{}
 	for _, box := range c.Boxes {
-		listens[box.ID] = true
-		s.boxed[cmp.Or(s.list.OfStation(box.ID), s.list.At(box.Place))] = true
+		boxed[cmp.Or(list.OfStation(box.ID), list.At(box.Place))] = true
 	}
 	for _, p := range c.People {
-		staff, called := p.Has(alerts.GridWorker, alerts.GridLeader, alerts.Informant, alerts.VillageCadre), p.Has(wakes...)
-		listens[p.Home] = listens[p.Home] || called
-		own := []*villages.Village{s.list.OfStation(p.Home)}
-		for _, area := range p.Grids {
-			own = append(own, s.list.OfArea(area))
-		}
-		for _, v := range own {
-			s.staffed[v], s.woken[v] = s.staffed[v] || staff, s.woken[v] || called
+		if p.Has(alerts.GridWorker, alerts.GridLeader, alerts.Informant, alerts.VillageCadre) {
+			staffed[list.OfStation(p.Home)] = true
+			for _, area := range p.Grids {
+				staffed[list.OfArea(area)] = true
+			}
 		}
 	}
-	for _, st := range listed {
-		if listens[st.ID] && st.Place != nil {
-			s.listeners = append(s.listeners, *st.Place)
-		}
-	}
-	return s
-}
-
-// firstWave returns the smallest first ring of the alarms that call the public, and the roles that these call.
-func firstWave(r *alerts.Rules) (metres float64, wakes []alerts.Role) {
-	for _, c := range r.Categories {
-		switch {
-		case len(c.Rings) == 0 || c.PoliceOnly():
-		case metres == 0 || c.Rings[0] < metres:
-			metres, wakes = c.Rings[0], c.Wakes
-		case c.Rings[0] == metres:
-			wakes = slices.Concat(wakes, c.Wakes)
-		}
-	}
-	return metres, wakes
-}
-
-func (s survey) lacks(v *villages.Village) []string {
-	out := []string{}
-	if !s.staffed[v] {
-		out = append(out, needPeople)
-	}
-	if v.Grids == 0 {
-		out = append(out, needGrids)
-	}
-	if !s.boxed[v] && !slices.ContainsFunc(v.Stations, s.hasCode) {
-		out = append(out, needWay)
+	out := map[*villages.Village][]string{}
+	for _, v := range list.All {
+		has := map[string]bool{needPeople: staffed[v], needGrids: v.Grids > 0, needWay: boxed[v] || slices.ContainsFunc(v.Stations, c.HasCode)}
+		out[v] = slices.DeleteFunc([]string{needPeople, needGrids, needWay}, func(need string) bool { return has[need] })
 	}
 	return out
 }
 
-func (s survey) hears(v *villages.Village) bool {
-	reach := s.ring
-	if v.Area != nil {
-		reach += v.Area.Radius
+// heardIn asks the map of silence about the grids of each village, or else about its position. All must hear the first wave.
+func (c County) heardIn(list *villages.List) map[*villages.Village]bool {
+	of, heard := map[alerts.Spot]*villages.Village{}, map[*villages.Village]bool{}
+	for _, g := range c.Territory.Grids() {
+		if v := list.OfArea(g.ID); v != nil && g.Centre != nil {
+			of[alerts.Spot{Name: g.ID, At: *g.Centre, Radius: g.Radius}], heard[v] = v, true
+		}
 	}
-	near := func(p alerts.Point) bool { return v.Place != nil && p.Distance(*v.Place) <= reach }
-	return s.boxed[v] || s.woken[v] || slices.ContainsFunc(s.listeners, near)
+	for _, v := range list.All {
+		if !heard[v] && v.Place != nil {
+			of[alerts.Spot{Name: v.Township + v.Name, At: *v.Place}], heard[v] = v, true
+		}
+	}
+	for _, x := range firstAlarm(c.Rules).ReachOf(slices.Collect(maps.Keys(of)), c.Heard, c.Mute) {
+		heard[of[x.Spot]] = heard[of[x.Spot]] && x.Reach == alerts.ReachNear
+	}
+	return heard
+}
+
+// firstAlarm returns the category on which the map of silence opens, the first alarm among a kiosk's buttons; or one that calls nobody.
+func firstAlarm(r *alerts.Rules) alerts.Category {
+	first := alerts.Category{Rings: []float64{0}, Order: math.MaxInt}
+	for _, id := range slices.Sorted(maps.Keys(r.Categories)) {
+		c := r.Categories[id]
+		if c.Order = cmp.Or(c.Order, math.MaxInt-1); len(c.Rings) > 0 && c.Order < first.Order {
+			first = c
+		}
+	}
+	return first
 }
 
 func among(list []VillageMonth, is func(VillageMonth) bool) share {
@@ -171,7 +155,7 @@ func among(list []VillageMonth, is func(VillageMonth) bool) share {
 }
 
 func (v VillageMonth) setUp() bool      { return len(v.Lacks) == 0 }
-func (v VillageMonth) unrecorded() bool { return v.Incidents == 0 }
+func (v VillageMonth) unrecorded() bool { return v.Incidents == v.Unvisited }
 
 // without counts the villages that have no incident with a result, of those that recorded anything.
 func without(list []VillageMonth, tally string) share {

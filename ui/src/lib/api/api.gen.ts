@@ -4130,7 +4130,7 @@ export interface OperatorText {
 }
 export interface Cover {
   /**
-   * of these, stations where an incident was raised
+   * of these, stations where an incident was raised that is not unvisited
    */
   raised: number;
   /**
@@ -4609,6 +4609,10 @@ export interface Figures {
    */
   followed_up: number;
   /**
+   * of the resolved: finished by the village, not by a court, a department or the desk
+   */
+  in_village?: number;
+  /**
    * of the resolved: the verdicts were counted
    */
   judged: number;
@@ -4635,6 +4639,14 @@ export interface Figures {
   tallies?: {
     [k: string]: number;
   };
+  /**
+   * without an answer; rounds need none
+   */
+  unanswered?: number;
+  /**
+   * rounds and faults that a station raised and nobody went to: no sign of life
+   */
+  unvisited?: number;
   verdicts: Verdicts;
   /**
    * of the resolved: checked by somebody who did not handle it
@@ -6603,7 +6615,7 @@ export interface ModemTest {
 }
 export interface MonthVillagesResponse {
   /**
-   * by tally, the categories whose incidents are its denominator; absent: all
+   * by tally, the categories whose incidents, if neither void nor cancelled, are its denominator; absent: all
    */
   bases: {
     [k: string]: string[] | null;
@@ -6632,9 +6644,13 @@ export interface VillageMonth {
   };
   township: string;
   /**
-   * an alarm's first wave would find no box and nobody at home there
+   * now, whatever the month: by /v1/silence for the kiosk's first alarm, the first wave is not heard in all of it
    */
   unheard?: boolean;
+  /**
+   * as in the figures; a village with nothing else has no records
+   */
+  unvisited?: number;
 }
 export interface MoveView {
   /**

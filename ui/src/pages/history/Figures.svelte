@@ -5,7 +5,7 @@
   import { chosen, say, sayName } from '../../words/words.svelte';
   import Count from './Count.svelte';
   import FigureList from './FigureList.svelte';
-  import { ends, group, listed, opinions, rated, ratings, verdictsOf, type End, type Figure, type Listed, type Only } from './month';
+  import { group, listed, rated, ratings, type Figure, type Listed, type Only } from './month';
   import { took, type Asked } from './query';
   import type { Category, Client, FigureRow, Grouping, Report, StationInfo, Tally } from './types';
 
@@ -59,13 +59,11 @@
   const count = (c: 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'verified' | 'followed_up' | 'judged'): Column => ({ head: say(`history.n.${c}`), figure: c, n: (f) => f[c] });
   const result = (t: Tally): Column => ({ head: t.name[chosen.language], figure: 'tally', only: { tally: t.id }, n: (f) => f.tallies?.[t.id] ?? 0 });
 
-  function verdicts(which: readonly (keyof FigureRow['verdicts'])[], end?: End): Column[] {
-    const only: Only = end ? { end } : {};
-    return [
-      { head: say('history.n.rated'), figure: 'rated', only, n: (f) => rated(verdictsOf(f, end)) },
-      ...which.map((r): Column => ({ head: sayName('rating', r), figure: r, only, n: (f) => verdictsOf(f, end)[r] })),
-    ];
-  }
+  const verdicts = $derived<Column[]>([
+    { head: say('history.n.rated'), figure: 'rated', n: (f) => rated(f.verdicts) },
+    ...ratings.map((r): Column => ({ head: sayName('rating', r), figure: r, n: (f) => f.verdicts[r] })),
+  ]);
+  const active = $derived(report.groupings.find((g) => g.by === 'station')?.groups.filter((g) => g.figures.matters > (g.figures.unvisited ?? 0)) ?? []);
 
   function spread(s: (typeof spreads)[number]): Column[] {
     const all: Column = { head: say('history.spread.n'), figure: measured[s], n: (f) => f[s].n };
@@ -76,8 +74,7 @@
   const sets = $derived(
     [
       { id: 'counts' as const, columns: (['matters', 'open', 'resolved', 'void', 'cancelled', 'reopened'] as const).map(count) },
-      { id: 'verdicts' as const, columns: [...(['resolved', 'verified', 'followed_up', 'judged'] as const).map(count), ...verdicts(ratings)] },
-      { id: 'ends' as const, columns: ends.flatMap((end) => verdicts(opinions, end)) },
+      { id: 'verdicts' as const, columns: [...(['resolved', 'verified', 'followed_up', 'judged'] as const).map(count), ...verdicts] },
       { id: 'times' as const, columns: spreads.flatMap(spread) },
       { id: 'results' as const, columns: [count('matters'), ...tallies.map(result)] },
     ].filter((set) => set.columns.length > 1),
@@ -117,8 +114,6 @@
             <thead>
               {#if id === 'times'}
                 <tr><td></td>{#each spreads as s (s)}<th scope="colgroup" colspan="3">{say(`history.${s}`)}</th>{/each}</tr>
-              {:else if id === 'ends'}
-                <tr><td></td>{#each ends as end (end)}<th scope="colgroup" colspan="4">{say(`month.verdicts.${end}`)}</th>{/each}</tr>
               {/if}
               <tr><th scope="col" class="first">{t.head}</th>{#each columns as c, k (k)}<th scope="col" class="number">{c.head}</th>{/each}</tr>
             </thead>
@@ -156,7 +151,7 @@
           <tr>
             <th scope="row">{c.township || say('history.nowhere')}</th>
             <td class="figures">{@render some(c.stations, own)}</td>
-            <td class="figures">{@render some(c.raised, own.filter((s) => report.station_names?.[s.id]))}</td>
+            <td class="figures">{@render some(c.raised, own.filter((s) => active.some((g) => g.key === s.id)))}</td>
             <td class="figures">{@render some(c.reached, own.filter((s) => report.reached?.includes(s.id)))}</td>
           </tr>
         {/each}

@@ -8,7 +8,7 @@
   import Written from '../../parts/Written.svelte';
   import { officialWords, stationName } from '../../words/phrases';
   import { isKey, say, sayName } from '../../words/words.svelte';
-  import { ends, ratings, verdictsOf } from './month';
+  import { ratings } from './month';
   import { took } from './query';
   import EraseTexts from './EraseTexts.svelte';
   import { reason } from './reason';
@@ -105,12 +105,7 @@
           <td class="figures">{between(m.raised_at, m.dispatched_at)}</td>
           <td class="figures">{between(m.dispatched_at, m.arrived_at)}</td>
           <td class="figures">{between(m.raised_at, m.resolved_at)}</td>
-          <td>
-            {counts(m.verdicts)}
-            {#if counts(m.first_verdicts) !== counts(m.last_verdicts)}
-              {#each ends as end (end)}<div class="quiet">{say(`month.verdicts.${end}`)} {counts(verdictsOf(m, end))}</div>{/each}
-            {/if}
-          </td>
+          <td>{counts(m.verdicts)}</td>
         </tr>
         {#if opened === m.id}
           <tr>

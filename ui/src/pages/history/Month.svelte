@@ -6,7 +6,7 @@
   import { officialWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { asked, behind, earlier, ends, listed, monthOf, monthPath, numbers, opensEarlier, percent, places, rated, results, stepped, unanswered, verdictsOf, type Listed, type Number as Figure, type Sheet } from './month';
+  import { asked, behind, earlier, listed, monthOf, monthPath, numbers, opensEarlier, places, results, stepped, type Listed, type Number as Figure, type Sheet } from './month';
   import FigureList from './FigureList.svelte';
   import MonthSummary from './MonthSummary.svelte';
   import MonthVillages from './MonthVillages.svelte';
@@ -96,14 +96,10 @@
     return say('month.change', { by: `${n.change > 0 ? '+' : '−'}${by}` });
   }
 
-  const partWords = (of: Listed): string => say(`month.part.${of.figure as 'resolved' | 'matters' | 'answered' | 'satisfied' | 'rated'}`, { n: of.n });
+  const partWords = (of: Listed): string => say(`month.part.${of.figure as 'resolved' | 'matters' | 'valid' | 'answered' | 'satisfied' | 'partly' | 'rated'}`, { n: of.n });
   const kinds = (ids: string[]): string => ids.map((id) => officialWords(categories.find((c) => c.id === id), id)).join(say('month.and')) || say('month.of.matters');
   const better = (n: Figure): boolean => !!n.change && n.change > 0 === n.more;
 </script>
-
-{#snippet parts(all: Listed[])}
-  {#each all as of, k (of.figure)}{k ? '/' : ''}<Count {of} text={partWords(of)} {open} />{/each}
-{/snippet}
 
 {#if list}<FigureList {client} of={list} heading={title('month' in list.sheet ? list.sheet : { month, township })} {categories} {stations} {close} />{/if}
 <section class="month" aria-labelledby="month" hidden={!!list}>
@@ -133,11 +129,11 @@
           <strong class="figures">{shown(n)}</strong>
           {#if n.value !== undefined}
             <span class="parts quiet figures">
-              {@render parts(n.of)}
+              {#each n.of as of, k (of.figure)}{of.figure === 'partly' ? '+' : k ? '/' : ''}<Count {of} text={partWords(of)} {open} />{/each}
             </span>
           {/if}
-          {#if n.name === 'answer' && unanswered(now)}
-            <span class="quiet figures"><Count of={listed(sheet, 'unanswered', unanswered(now))} text={say('month.unanswered', { n: unanswered(now) })} {open} /></span>
+          {#if n.name === 'answer' && now.all.unanswered}
+            <span class="quiet figures"><Count of={listed(sheet, 'unanswered', now.all.unanswered)} text={say('month.unanswered', { n: now.all.unanswered })} {open} /></span>
           {:else if n.name === 'satisfied' && now.all.verdicts.unsatisfied}
             {@const of = listed(sheet, 'unsatisfied', now.all.verdicts.unsatisfied)}
             <span class="quiet figures"><Count {of} text={say('month.unsatisfied', { n: of.n })} {open} /></span>
@@ -146,7 +142,7 @@
         </li>
       {/each}
     </ul>
-    {#if outcomes.length || rated(now.all.verdicts)}
+    {#if outcomes.length}
       <ul class="card results" aria-label={say('month.results')}>
         {#each outcomes as r (r.id)}
           {@const name = r.name[chosen.language]}
@@ -156,14 +152,6 @@
             <strong class="figures"><Count of={listed(sheet, 'tally', r.now, { tally: r.id }, name)} {open} /></strong>
             <span class="quiet figures">/ <Count of={listed(sheet, 'tally_base', r.base, { tally: r.id }, what)} text={say('month.kind', { what, n: r.base })} {open} /> ·</span>
             <span class="quiet figures"><Count of={listed(earlier(sheet), 'tally', r.before, { tally: r.id }, name)} text={say('month.was', { n: r.before })} {open} /></span>
-          </li>
-        {/each}
-        {#each rated(now.all.verdicts) ? ends : [] as end (end)}
-          {@const v = verdictsOf(now.all, end)}
-          <li>
-            <span>{say(`month.verdicts.${end}`)}</span>
-            <strong class="figures">{percent(v.satisfied, rated(v))}</strong>
-            <span class="quiet figures">{@render parts([listed(sheet, 'satisfied', v.satisfied, { end }), listed(sheet, 'rated', rated(v), { end })])}</span>
           </li>
         {/each}
       </ul>

@@ -2,7 +2,7 @@
   import { officialWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { grown, inVillage, listed, type Listed, type Sheet } from './month';
+  import { grown, listed, type Listed, type Sheet } from './month';
   import type { Category, Report } from './types';
 
   // The month in sentences. The outcomes add up to the total; what is not counted is named below.
@@ -12,7 +12,7 @@
 
   const all = $derived(now.all);
   const others = $derived((['open', 'void', 'cancelled'] as const).filter((figure) => all[figure]));
-  const village = $derived(listed(sheet, 'resolved', inVillage(now), { level: 'village' }, say('level.village')));
+  const village = $derived(listed(sheet, 'in_village', all.in_village ?? 0));
   /** The station rounds their number down to a multiple of five. */
   const sealed = $derived(now.sealed_at_least ? say('month.sealed.from', { from: now.sealed_at_least, to: now.sealed_at_least + 4 }) : say('history.few.under'));
   const more = $derived(grown(now, before));
@@ -28,7 +28,7 @@
       {#if all.reopened}<Count of={listed(sheet, 'reopened', all.reopened)} text={say('month.reopened', { n: all.reopened })} {open} />{say('month.stop')}{/if}
       {#if more}
         {@const what = officialWords(categories.find((c) => c.id === more.category), more.category)}
-        <Count of={listed(sheet, 'matters', more.n, { category: more.category }, what)} text={say('month.kind', { what, n: more.n })} {open} />{say('month.grown', { n: more.by })}
+        <Count of={listed(sheet, 'valid', more.n, { category: more.category }, what)} text={say('month.kind', { what, n: more.n })} {open} />{say('month.grown', { n: more.by })}
       {/if}
     {/if}
   </p>

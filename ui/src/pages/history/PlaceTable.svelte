@@ -1,7 +1,7 @@
 <script lang="ts">
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { behind, cell, earlier, inOrder, listed, rated, type Column, type Listed, type Place, type Sheet } from './month';
+  import { behind, cell, content, earlier, inOrder, listed, rated, type Column, type Listed, type Place, type Sheet } from './month';
   import { took } from './query';
   import type { FigureRow, Tally } from './types';
 
@@ -30,7 +30,7 @@
   function shown(f: FigureRow | undefined, column: (typeof columns)[number]): string {
     const n = cell(f, column);
     if (n === undefined) return '–';
-    return column === 'answer' ? took(n) : f && column === 'satisfied' ? `${f.verdicts.satisfied}/${rated(f.verdicts)}` : String(n);
+    return column === 'answer' ? took(n) : f && column === 'satisfied' ? `${content(f.verdicts)}/${rated(f.verdicts)}` : String(n);
   }
 </script>
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asked, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, percent, places, results, rowsOf, stepped, unanswered } from './month';
+import { asked, grown, inOrder, listed, listPath, monthOf, numbers, opensEarlier, percent, places, results, rowsOf, stepped } from './month';
 import type { FigureRow, HistoryIncident, Report, VillageMonth } from './types';
 import { villageChoices, villageShares } from './villages';
 
@@ -35,10 +35,7 @@ describe('the monthly report', () => {
 
   it('lists each verdict where a figure counts verdicts', () => {
     const quarrel = { verdicts: { satisfied: 2, partly: 0, unsatisfied: 1, no_opinion: 1 } } as HistoryIncident;
-    expect((['matters', 'rated', 'satisfied'] as const).map((figure) => rowsOf({ figure, only: {} }, [quarrel]).length)).toEqual([1, 3, 2]);
-    const first = listed(sheet, 'rated', 1, { end: 'first' });
-    expect(rowsOf(first, [{ ...quarrel, first_verdicts: { ...unrated, unsatisfied: 1 } }])).toHaveLength(1);
-    expect(listPath(first)).toContain('figure=first_rated');
+    expect((['matters', 'rated', 'satisfied'] as const).map((figure) => rowsOf({ figure }, [quarrel]).length)).toEqual([1, 3, 2]);
   });
 
   it('covers a month in the time zone of the county', () => {
@@ -48,18 +45,17 @@ describe('the monthly report', () => {
   });
 
   it('is compared with the previous month, without values for what was not counted', () => {
-    const now = report({ matters: 10, resolved: 8, answer: { n: 3, p50: 38.2, p90: 60 } }, { category: { dispute: { matters: 4, resolved: 3 } } });
+    const now = report({ matters: 10, resolved: 8, answer: { n: 3, p50: 38.2, p90: 60 }, verdicts: { satisfied: 2, partly: 1, unsatisfied: 2, no_opinion: 1 } }, { category: { dispute: { matters: 5, open: 1, resolved: 3, cancelled: 1 } } });
     const before = report({ matters: 10, resolved: 7, answer: { n: 3, p50: 50, p90: 60 } });
-    expect(unanswered(now)).toBe(7);
     expect(numbers(sheet, now, before).map((n) => [n.name, n.value, n.change])).toEqual([
-      ['done', 80, 10], ['answer', 38, -12], ['disputes', 75, undefined], ['satisfied', undefined, undefined],
+      ['done', 80, 10], ['answer', 38, -12], ['disputes', 75, undefined], ['satisfied', 60, undefined],
     ]);
   });
 
   it('names the category with the largest increase, except small ones and in the first month', () => {
-    const now = report({ matters: 9 }, { category: { dispute: { matters: 6 }, fire: { matters: 3 } } });
-    expect(grown(now, report({ matters: 4 }, { category: { dispute: { matters: 2 }, fire: { matters: 2 } } }))).toEqual({ category: 'dispute', n: 6, by: 4 });
-    expect(grown(now, report({ matters: 8 }, { category: { dispute: { matters: 5 }, fire: { matters: 3 } } }))).toBeUndefined();
+    const now = report({ matters: 9 }, { category: { dispute: { open: 6, cancelled: 1 }, fire: { open: 3 } } });
+    expect(grown(now, report({ matters: 4 }, { category: { dispute: { open: 2 }, fire: { open: 2 } } }))).toEqual({ category: 'dispute', n: 6, by: 4 });
+    expect(grown(now, report({ matters: 8 }, { category: { dispute: { open: 5 }, fire: { open: 3 } } }))).toBeUndefined();
     expect(grown(now, report({}))).toBeUndefined();
   });
 
@@ -72,11 +68,11 @@ describe('the monthly report', () => {
   });
 
   it('counts a result out of its categories, and sets villages without records apart', () => {
-    const now = report({ matters: 9, tallies: { court: 2 } }, { category: { dispute: { matters: 4 } } });
+    const now = report({ matters: 9, tallies: { court: 2 } }, { category: { dispute: { matters: 5, resolved: 4, cancelled: 1 } } });
     const court = { id: 'court', name: { zh: '引导诉讼', en: 'Sent to court' }, none: { zh: '无诉讼村街', en: 'No lawsuit' } };
     expect(results([court], now, report({ tallies: { court: 1 } }), { court: ['dispute'] })).toMatchObject([{ now: 2, before: 1, base: 4 }]);
     expect(results([court], now, report({}), {})).toMatchObject([{ before: 0, base: 9 }]);
-    const shares = villageShares([village('东', { matters: 2, tallies: { court: 2 } }), village('西', { matters: 1, lacks: ['grids'] }), village('南')], [court]);
+    const shares = villageShares([village('东', { matters: 2, tallies: { court: 2 } }), village('西', { matters: 1, lacks: ['grids'] }), village('南', { matters: 1, unvisited: 1 })], [court]);
     expect(shares.map((s) => [s.part, s.whole, s.rest].map((set) => set.villages.map((v) => v.name).join('')))).toEqual([['西', '东西', '南'], ['东南', '东西南', '西']]);
   });
 

@@ -39,24 +39,22 @@ export const earlier = (sheet: Sheet): Sheet => ({ ...sheet, month: stepped(shee
 export const monthPath = (what: 'villages' | 'month.csv' | 'month.xlsx', sheet: Sheet): string =>
   `/v1/reports/${what}?${new URLSearchParams({ ...sheet, language: chosen.language })}`;
 
-export const opinions = ['satisfied', 'partly', 'unsatisfied'] as const;
-export const ratings = [...opinions, 'no_opinion'] as const;
-
-/** Each party's first verdict on an incident, and the last. */
-export const ends = ['first', 'last'] as const;
-export type End = (typeof ends)[number];
+export const ratings = ['satisfied', 'partly', 'unsatisfied', 'no_opinion'] as const;
 type Verdicts = FigureRow['verdicts'];
 
-export const verdictsOf = (f: FigureRow | HistoryIncident, end?: End): Verdicts => (end ? f[`${end}_verdicts`] : f.verdicts);
+/** The verdicts that count as satisfied: 基本满意 does, as in county offices. */
+export const content = (v: Verdicts): number => v.satisfied + v.partly;
+/** The incidents that were neither void nor cancelled. */
+const valid = (f: FigureRow | undefined): number => (f ? f.open + f.resolved : 0);
 export const rated = (v: Verdicts): number => v.satisfied + v.partly + v.unsatisfied;
 
 /** The figures that have a list, named as in the API; drills have a filter of their own there. */
 export type Figure =
-  | 'matters' | 'open' | 'resolved' | 'void' | 'cancelled' | 'reopened' | 'duplicates' | 'drills' | 'tally' | 'tally_base'
+  | 'matters' | 'valid' | 'open' | 'resolved' | 'in_village' | 'void' | 'cancelled' | 'reopened' | 'duplicates' | 'drills' | 'tally' | 'tally_base'
   | 'answered' | 'unanswered' | 'dispatched' | 'arrived' | 'verified' | 'followed_up' | 'judged' | 'rated' | keyof Verdicts;
 
 /** Parameters of the search that narrow a figure down. */
-export type Only = Partial<Record<Grouping['by'] | 'lacks' | 'tally', string>> & { end?: End };
+export type Only = Partial<Record<Grouping['by'] | 'lacks' | 'tally', string>>;
 
 /** A figure with what it takes to list it. */
 export interface Listed {
@@ -69,24 +67,24 @@ export interface Listed {
 
 /** which says in words what only selects. */
 export function listed(sheet: Sheet | Asked, figure: Figure, n: number, only: Only = {}, which = ''): Listed {
-  return { sheet, figure, n, only, title: [which, only.end && say(`month.verdicts.${only.end}`), say(`month.of.${figure}`)].filter(Boolean).join(' · ') };
+  return { sheet, figure, n, only, title: [which, say(`month.of.${figure}`)].filter(Boolean).join(' · ') };
 }
 
 /** The largest page that a station gives. */
 const perPage = '500';
 
-export function listPath({ sheet, figure, only: { end, ...only } }: Listed, after = ''): string {
-  const query = { ...('month' in sheet ? asked(sheet.month, sheet.township) : sheet), ...only, figure: end ? `${end}_${figure}` : figure, limit: perPage };
+export function listPath({ sheet, figure, only }: Listed, after = ''): string {
+  const query = { ...('month' in sheet ? asked(sheet.month, sheet.township) : sheet), ...only, figure, limit: perPage };
   const drills = { ...query, figure: '', drill: 'only' as const };
   return findPath(figure === 'drills' ? drills : query, after);
 }
 
 /** The rows of a list. A figure that counts verdicts has a row for each, since an incident may have several. */
-export function rowsOf({ figure, only }: Pick<Listed, 'figure' | 'only'>, incidents: HistoryIncident[]): HistoryIncident[] {
+export function rowsOf({ figure }: Pick<Listed, 'figure'>, incidents: HistoryIncident[]): HistoryIncident[] {
   const counted = ratings.filter((r) => r === figure || (figure === 'rated' && r !== 'no_opinion'));
   if (!counted.length) return incidents;
   const none = { satisfied: 0, partly: 0, unsatisfied: 0, no_opinion: 0 };
-  return incidents.flatMap((m) => counted.flatMap((v) => Array.from({ length: verdictsOf(m, only.end)[v] }, () => ({ ...m, verdicts: { ...none, [v]: 1 } }))));
+  return incidents.flatMap((m) => counted.flatMap((v) => Array.from({ length: m.verdicts[v] }, () => ({ ...m, verdicts: { ...none, [v]: 1 } }))));
 }
 
 /** One of the four figures; value is undefined if nothing was counted. */
@@ -108,25 +106,19 @@ const of = (r: Report, by: string, key: string): FigureRow | undefined => groups
 const share = (n: number, all: number): number | undefined => (all > 0 ? Math.min(n < all ? 99 : 100, Math.round((100 * n) / all)) : undefined);
 export const percent = (n: number, all: number): string => (all > 0 ? `${share(n, all) ?? 0}%` : '–');
 
-/** How many incidents were resolved at village level. */
-export const inVillage = (r: Report): number => of(r, 'level', 'village')?.resolved ?? 0;
-
-/** How many incidents the time to answer leaves out. */
-export const unanswered = (r: Report): number => r.all.matters - r.all.answer.n;
-
 export function numbers(sheet: Sheet, now: Report, before: Report): Number[] {
   const make = (name: Number['name'], more: boolean, value: (r: Report) => number | undefined, parts: Listed[]): Number => {
     const [is, was] = [value(now), value(before)];
     return { name, more, value: is, change: is !== undefined && was !== undefined ? is - was : undefined, of: parts };
   };
-  const done = (f: FigureRow | undefined): number | undefined => f && share(f.resolved, f.matters);
   const disputes = (r: Report): FigureRow | undefined => of(r, 'category', 'dispute');
-  const outcomes = ['resolved', 'matters'] as const;
+  const ofDisputes = (figure: Figure, n = 0): Listed => listed(sheet, figure, n, { category: 'dispute' }, say('month.dispute'));
+  const { verdicts } = now.all;
   return [
-    make('done', true, (r) => done(r.all), outcomes.map((figure) => listed(sheet, figure, now.all[figure]))),
+    make('done', true, (r) => share(r.all.resolved, r.all.matters), [listed(sheet, 'resolved', now.all.resolved), listed(sheet, 'matters', now.all.matters)]),
     make('answer', false, (r) => cell(r.all, 'answer'), [listed(sheet, 'answered', now.all.answer.n)]),
-    make('disputes', true, (r) => done(disputes(r)), outcomes.map((figure) => listed(sheet, figure, disputes(now)?.[figure] ?? 0, { category: 'dispute' }, say('month.dispute')))),
-    make('satisfied', true, (r) => cell(r.all, 'satisfied'), [listed(sheet, 'satisfied', now.all.verdicts.satisfied), listed(sheet, 'rated', rated(now.all.verdicts))]),
+    make('disputes', true, (r) => share(disputes(r)?.resolved ?? 0, valid(disputes(r))), [ofDisputes('resolved', disputes(now)?.resolved), ofDisputes('valid', valid(disputes(now)))]),
+    make('satisfied', true, (r) => cell(r.all, 'satisfied'), [listed(sheet, 'satisfied', verdicts.satisfied), listed(sheet, 'partly', verdicts.partly), listed(sheet, 'rated', rated(verdicts))]),
   ];
 }
 
@@ -136,7 +128,7 @@ export interface Result {
   name: Text;
   now: number;
   before: number;
-  /** The denominator: the incidents of these categories, or all. */
+  /** The denominator: the valid incidents of these categories, or all incidents. */
   categories: string[];
   base: number;
 }
@@ -144,7 +136,7 @@ export interface Result {
 export function results(tallies: Tally[], now: Report, before: Report, bases: VillageReport['bases']): Result[] {
   return tallies.map(({ id, name }) => {
     const categories = bases[id] ?? [];
-    const base = categories.length ? categories.reduce((n, c) => n + (of(now, 'category', c)?.matters ?? 0), 0) : now.all.matters;
+    const base = categories.length ? categories.reduce((n, c) => n + valid(of(now, 'category', c)), 0) : now.all.matters;
     return { id, name, now: now.all.tallies?.[id] ?? 0, before: before.all.tallies?.[id] ?? 0, categories, base };
   });
 }
@@ -154,7 +146,7 @@ const worthAWord = 2;
 
 /** The category with the largest increase, if it is worth mentioning. */
 export function grown(now: Report, before: Report): { category: string; n: number; by: number } | undefined {
-  const all = groups(now, 'category').map((g) => ({ category: g.key, n: g.figures.matters, by: g.figures.matters - (of(before, 'category', g.key)?.matters ?? 0) }));
+  const all = groups(now, 'category').map((g) => ({ category: g.key, n: valid(g.figures), by: valid(g.figures) - valid(of(before, 'category', g.key)) }));
   const most = all.sort((a, b) => b.by - a.by)[0];
   return before.all.matters > 0 && most && most.by >= worthAWord ? most : undefined;
 }
@@ -185,7 +177,7 @@ export type Column = 'name' | 'matters' | 'resolved' | 'answer' | 'satisfied';
 /** The value of a column: answers in seconds, satisfaction in %. Undefined if nothing was counted. */
 export function cell(f: FigureRow | undefined, column: Exclude<Column, 'name'>): number | undefined {
   if (column === 'answer') return f?.answer.n ? Math.round(f.answer.p50) : undefined;
-  if (column === 'satisfied') return f && share(f.verdicts.satisfied, rated(f.verdicts));
+  if (column === 'satisfied') return f && share(content(f.verdicts), rated(f.verdicts));
   return f?.[column] ?? 0;
 }
 

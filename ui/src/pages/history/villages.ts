@@ -27,6 +27,8 @@ export interface VillageShare {
   rest: VillageSet;
 }
 
+const recorded = (v: VillageMonth): boolean => v.matters > (v.unvisited ?? 0);
+
 export function villageShares(all: VillageMonth[], tallies: Tally[]): VillageShare[] {
   const set = (title: string, means: string, is: (v: VillageMonth) => boolean): VillageSet => ({ title, means, villages: all.filter(is) });
   const without = tallies.flatMap(({ id, name, none }) => {
@@ -35,9 +37,9 @@ export function villageShares(all: VillageMonth[], tallies: Tally[]): VillageSha
     const means = say('month.none.means', { what });
     return {
       name: none[chosen.language],
-      part: set(say('month.none', { what }), means, (v) => v.matters > 0 && !v.tallies?.[id]),
-      whole: set(say('month.recorded'), means, (v) => v.matters > 0),
-      rest: set(say('month.unrecorded'), means, (v) => v.matters === 0),
+      part: set(say('month.none', { what }), means, (v) => recorded(v) && !v.tallies?.[id]),
+      whole: set(say('month.recorded'), means, recorded),
+      rest: set(say('month.unrecorded'), means, (v) => !recorded(v)),
     };
   });
   const needs = say('month.built.means');
