@@ -6,7 +6,7 @@
   import { officialWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { asked, behind, earlier, listed, monthOf, monthPath, numbers, opensEarlier, places, results, stepped, type Listed, type Number as Figure, type Sheet } from './month';
+  import { asked, earlier, listed, monthOf, monthPath, numbers, opensEarlier, places, results, stepped, type Listed, type Number as Figure, type Sheet } from './month';
   import FigureList from './FigureList.svelte';
   import MonthSummary from './MonthSummary.svelte';
   import MonthVillages from './MonthVillages.svelte';
@@ -77,10 +77,6 @@
 
   const rows = $derived(reports ? places(reports.now, reports.before, reports.sheet.township, reports.villages) : []);
   const outcomes = $derived(reports ? results(tallies, reports.now, reports.before, reports.bases) : []);
-  /** How many of the busiest places are listed; the table has all. */
-  const longest = 6;
-  const busiest = $derived(rows.filter((v) => v.now?.matters).slice(0, longest));
-  const most = $derived(Math.max(1, ...busiest.map((v) => v.now?.matters ?? 0)));
   const head = $derived(say(township ? 'history.village' : 'history.township'));
 
   function shown(n: Figure): string {
@@ -157,19 +153,6 @@
       </ul>
     {/if}
     {#if reports.villages.length}<MonthVillages {sheet} villages={reports.villages} {tallies} {open} />{/if}
-    <div class="card places list">
-      <h3>{say('month.busiest')} <span class="quiet">{say('month.villages.why')}</span></h3>
-      <ul>
-        {#each busiest as v (v.name)}
-          {@const [n, done] = [v.now?.matters ?? 0, v.now?.resolved ?? 0]}
-          <li>
-            <span class="where">{v.name}</span>
-            <span class="track"><span class="bar" style="width:{(100 * n) / most}%"><i style="width:{(100 * done) / Math.max(1, n)}%"></i></span></span>
-            <span class="figures pair"><Count of={behind(sheet, v, v.now, 'matters')} {open} /><Count of={behind(sheet, v, v.now, 'resolved')} {open} /></span>
-          </li>
-        {/each}
-      </ul>
-    </div>
     <div class="card places">
       <h3>{say('month.places')}</h3>
       <PlaceTable {sheet} places={rows} all={now.all} before={before.all} {tallies} {head} list={open} open={township ? undefined : (t) => (place = t)} />
@@ -226,12 +209,6 @@
     margin: 0 4px;
     font-size: 1.3em;
   }
-  .pair {
-    display: grid;
-    grid-template-columns: 44px 44px;
-    align-items: center;
-    text-align: right;
-  }
   .parts {
     flex-wrap: wrap;
     display: flex;
@@ -246,38 +223,8 @@
     padding: 18px 22px;
   }
   h3 {
-    display: flex;
-    justify-content: space-between;
-    gap: 12px;
     margin-bottom: 8px;
     font-size: 1.05em;
-  }
-  h3 .quiet {
-    font-weight: 400;
-  }
-  .places li {
-    display: flex;
-    align-items: center;
-    gap: 14px;
-    min-height: 30px;
-  }
-  .where {
-    width: 8em;
-  }
-  .track {
-    flex: 1;
-  }
-  .bar {
-    display: block;
-    min-width: 6px;
-    overflow: hidden;
-    border-radius: 8px;
-    background: var(--line);
-  }
-  .bar i {
-    display: block;
-    height: 14px;
-    background: var(--act);
   }
   @media (max-width: 700px) {
     .numbers {
@@ -287,7 +234,7 @@
       font-size: 1.3em;
     }
   }
-  /* One A4 sheet, black on white; the table repeats the list. */
+  /* One A4 sheet, black on white. */
   @page month {
     size: A4 portrait;
     margin: 12mm;
@@ -305,7 +252,6 @@
       color: #000;
     }
     .choose,
-    .list,
     .places h3 {
       display: none;
     }
