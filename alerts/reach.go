@@ -30,6 +30,21 @@ type Spot struct {
 	Kind   string // grid, landmark or station
 	At     Point
 	Radius float64
+	Area   string // its id, if it is one of Territory.Spots
+}
+
+// Spots returns the Undivided areas that have a position. A village without a border is the point of its station.
+func (t *Territory) Spots() (out []Spot) {
+	for k := range t.Areas {
+		switch a := &t.Areas[k]; {
+		case a.Centre == nil || !t.Undivided(a):
+		case a.Bordered():
+			out = append(out, Spot{Name: a.Name, Kind: "grid", At: *a.Centre, Radius: a.Radius, Area: a.ID})
+		default:
+			out = append(out, Spot{Name: a.Name, Kind: "station", At: *a.Centre, Area: a.ID})
+		}
+	}
+	return out
 }
 
 // Reach says whether an alert raised at a spot now would reach somebody.

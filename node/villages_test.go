@@ -213,9 +213,21 @@ func TestTheSilenceMapHasVillagesWithoutABox(t *testing.T) {
 	withPublicPost(t, func(m *mesh, admin string) {
 		m.addVillage(admin, "远方村", "韩村镇", "116.9,39.32")
 		m.addVillage(admin, "南石村", "韩村镇", "116.51045,39.33712") // the territory has it too
-		_, out := m.call(post, http.MethodGet, "/v1/silence?category=fire", m.phoneOf(admin, m.add(admin, post, "李静", alerts.Dispatcher), post), nil)
-		if spots := fmt.Sprint(out); strings.Count(spots, "远方村") != 1 || strings.Count(spots, "南石村") != 1 {
-			m.t.Errorf("each village should stand once in %s", spots)
+		m.must(http.StatusOK, post, "/v1/stations", admin, map[string]any{"do": "add", "name": "无名村", "township": "韩村镇"})
+		ask := func(desk string) (spots, unplaced string) {
+			_, out := m.call(post, http.MethodGet, "/v1/silence?category=fire", m.phoneOf(admin, desk, post), nil)
+			return fmt.Sprint(out["spots"]), fmt.Sprint(out["unplaced"])
+		}
+		spots, unplaced := ask(m.add(admin, post, "李静", alerts.Dispatcher))
+		if strings.Count(spots, "远方村") != 1 || strings.Count(spots, "南石村") != 1 || strings.Contains(spots, "无名村") {
+			m.t.Errorf("each village with a position should stand once in %s", spots)
+		}
+		if unplaced != "[韩村镇无名村]" {
+			m.t.Errorf("without a position: %s", unplaced)
+		}
+		m.change(post, alerts.StationID(post), api.PersonChange{ID: "zhao", Name: new("赵明"), Grants: &[]alerts.Grant{{Role: alerts.Dispatcher, Area: "曹家务乡"}}})
+		if spots, unplaced = ask("zhao"); !strings.Contains(spots, "曹家务") || strings.Contains(spots+unplaced, "无名村") || strings.Contains(spots, "远方村") {
+			m.t.Errorf("the desk of another township reads %s and %s", spots, unplaced)
 		}
 	})
 }

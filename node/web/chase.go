@@ -62,7 +62,7 @@ func (s *dispatchServer) chase(_ context.Context, c *call, in *chaseInput) (*cha
 		out.Body.Chase.Sightings = nil
 	}
 	full := shown.ShownFull != nil
-	spots := s.chaseSpots()
+	spots := s.homes.spots(s.county.Territory())
 	ahead := chase.ReachedAhead(spots, now)
 	for _, spot := range ahead[:min(len(ahead), namedAhead)] {
 		out.Body.Ahead = append(out.Body.Ahead, spot.Name)
@@ -73,19 +73,4 @@ func (s *dispatchServer) chase(_ context.Context, c *call, in *chaseInput) (*cha
 		out.Body.Next = append(out.Body.Next, ChaseSpot{a.Name, a.Kind, a.At, alerts.Stamp(a.When), a.When.Sub(now).Seconds(), a.Likely && full})
 	}
 	return out, nil
-}
-
-// chaseSpots are the places that a search area may reach.
-func (s *dispatchServer) chaseSpots() (out []alerts.Spot) {
-	for _, st := range s.members.Stations() {
-		if st.Place != nil {
-			out = append(out, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
-		}
-	}
-	for _, g := range s.county.Territory().Grids() {
-		if g.Centre != nil {
-			out = append(out, alerts.Spot{Name: g.Name, Kind: "grid", At: *g.Centre, Radius: g.Radius})
-		}
-	}
-	return append(out, s.homes.unmapped(s.county.Territory())...)
 }

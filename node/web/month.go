@@ -89,13 +89,13 @@ func (s *historyServer) month(ctx context.Context, c *call, in *monthInput) (*mo
 		return nil, err
 	}
 	county := monthly.County{
-		Rules: s.county.Rules(), Territory: s.county.Territory(), People: s.county.People(), Boxes: s.members.Stations(), Planned: s.homes.withoutBox(),
+		Rules: s.county.Rules(), Territory: s.county.Territory(), People: s.county.People(), Boxes: s.members.Stations(),
 		HasCode: func(home alerts.StationID) bool {
 			at, _ := s.phones.phoneStations(home)
 			return len(at) > 0
 		},
 	}
-	if in.Township != "" && !county.HasTownship(in.Township) {
+	if in.Township != "" && !s.hasTownship(in.Township) {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "the county has no such township", "give its name as in /v1/stations, or none for the county").At("query.township")
 	}
 	s.silence.watchBriefly()
@@ -113,6 +113,12 @@ func (s *historyServer) month(ctx context.Context, c *call, in *monthInput) (*mo
 	}
 	r.Villages, err = county.Villages(span, func(of alerts.Span) (alerts.Report, error) { return past.Report(ctx, of) })
 	return r, err
+}
+
+// hasTownship reports whether the tree or a station names a township.
+func (s *historyServer) hasTownship(name string) bool {
+	return slices.ContainsFunc(s.county.Territory().Areas, func(a alerts.Area) bool { return a.Kind == alerts.AreaTownship && a.Name == name }) ||
+		slices.ContainsFunc(s.homes.all(), func(st api.StationInfo) bool { return st.Township == name })
 }
 
 // lacksRecord reports whether this station does not follow a township's cell; without a township, some cell.

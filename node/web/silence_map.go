@@ -37,6 +37,7 @@ type SilenceMap struct {
 	Alarm    bool               `json:"alarm" doc:"false: the category has no alarm, and calls nobody"`
 	Spots    []SilentSpot       `json:"spots"`
 	Mute     []alerts.StationID `json:"mute" doc:"stations that did not report who is connected"`
+	Unplaced []string           `json:"unplaced,omitempty" doc:"township and name of each village without a position: alarms cannot find its people"`
 }
 
 // silenceServer shows where an alert would reach nobody.
@@ -99,10 +100,16 @@ func (s *silenceServer) silence(ctx context.Context, c *call, in *silenceInput) 
 	return s.silenceFor(c.who.Subject, b), nil
 }
 
-// silenceFor leaves the places in the areas of who.
+// silenceFor leaves the places in the areas of who, and adds his villages that have none.
 func (s *silenceServer) silenceFor(who alerts.Subject, b SilenceMap) *silenceOutput {
 	o := s.views.OutlookOf(who)
 	b.Spots = slices.DeleteFunc(slices.Clone(b.Spots), func(x SilentSpot) bool { return alerts.MayReadSilence(o.Near(x.Place)) != nil })
+	t := s.county.Territory()
+	for _, v := range t.Villages() {
+		if v.Centre == nil && alerts.MayReadSilence(who.In(v.ID)) == nil {
+			b.Unplaced = append(b.Unplaced, t.TownshipOf(v)+v.Name)
+		}
+	}
 	return &silenceOutput{Body: b}
 }
 
@@ -136,21 +143,10 @@ func awaitPresence(ctx context.Context, members Members, responders Responders) 
 
 func (s *silenceServer) silenceOf(id string, cat alerts.Category) SilenceMap {
 	b := SilenceMap{Category: id, Alarm: len(cat.Rings) > 0, Spots: []SilentSpot{}, Mute: []alerts.StationID{}}
-	var spots []alerts.Spot
 	territory := s.county.Territory()
-	for _, g := range territory.Grids() {
-		if g.Centre != nil {
-			spots = append(spots, alerts.Spot{Name: g.Name, Kind: "grid", At: *g.Centre, Radius: g.Radius})
-		}
-	}
+	spots := s.homes.spots(territory)
 	for _, l := range territory.NamedPlaces() {
 		spots = append(spots, alerts.Spot{Name: l.Name, Kind: "landmark", At: l.Point})
-	}
-	spots = append(spots, s.homes.unmapped(territory)...)
-	for _, st := range s.members.Stations() {
-		if st.Place != nil {
-			spots = append(spots, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
-		}
 	}
 	heard, mute := s.listeners()
 	for _, st := range mute {

@@ -75,19 +75,13 @@ func (h homes) find(id alerts.StationID) (api.StationInfo, bool) {
 	return stationAmong(h.withoutBox(), id)
 }
 
-// sameVillage is the distance in metres beyond which a grid of the same name is another village.
-const sameVillage = 3_000
-
-// unmapped returns the villages without a box that the territory does not have either.
-func (h homes) unmapped(t *alerts.Territory) (out []alerts.Spot) {
-	grids := map[string][]alerts.Point{}
-	for _, g := range t.Grids() {
-		if g.Centre != nil {
-			grids[g.Name] = append(grids[g.Name], *g.Centre)
-		}
-	}
-	for _, st := range h.withoutBox() {
-		if st.Place != nil && !slices.ContainsFunc(grids[st.Name], func(p alerts.Point) bool { return p.Distance(*st.Place) <= sameVillage }) {
+// spots returns the county's grids, villages and stations, each once. A village's entry without a box is no place of its own.
+func (h homes) spots(t *alerts.Territory) []alerts.Spot {
+	out := t.Spots()
+	others := slices.DeleteFunc(slices.Clone(h.withoutBox()), func(st api.StationInfo) bool { return st.Kind == alerts.Village })
+	for _, st := range slices.Concat(h.members.Stations(), others) {
+		same := func(x alerts.Spot) bool { return x.Kind == "station" && x.Name == st.Name && x.At == *st.Place }
+		if st.Place != nil && !slices.ContainsFunc(out, same) {
 			out = append(out, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
 		}
 	}

@@ -1,3 +1,4 @@
+// Package villages counts in how many villages and posts the boxes are used. A station and its audit both count here, and so agree.
 package villages
 
 import (

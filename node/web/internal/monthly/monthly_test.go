@@ -12,30 +12,37 @@ import (
 	"hivemesh/node/sheet"
 )
 
-// march has a 东村 in each of two townships, of which one sent a dispute to court. Only that one has a box and grids.
+// march has a 东村 in each of two townships, of which one sent a dispute to court. Only that one has a box and a border.
+// 南村 and its grid are only names. The post is nearest to 小庄, but not in it.
 func march(t *testing.T) *Report {
 	at := func(lon float64) *alerts.Point { return &alerts.Point{Lon: lon, Lat: 39} }
-	village := func(id alerts.StationID, township, name string, lon float64) api.StationInfo {
-		return api.StationInfo{ID: id, Name: name, Kind: alerts.Village, Township: township, Place: at(lon)}
+	village := func(id alerts.StationID, township, name string, place *alerts.Point) alerts.ListedStation {
+		return alerts.ListedStation{ID: id, Name: name, Kind: alerts.Village, Township: township, Place: place}
 	}
 	rules := &alerts.Rules{
 		Categories: map[string]alerts.Category{"fire": {Rings: []float64{1000}, Wakes: []alerts.Role{alerts.GridWorker}}},
 		Tallies:    []alerts.Tally{{ID: "court", Name: alerts.Text{Zh: "引导诉讼"}, None: alerts.Text{Zh: "无诉讼村街"}, Categories: []string{"dispute"}, Codes: []string{"court"}}},
+	}
+	listed := []alerts.ListedStation{
+		village("box", "甲镇", "东村", at(116)), village("west", "甲镇", "西村", at(116.1)), village("near", "甲镇", "小庄", at(116.105)),
+		village("far", "乙乡", "东村", at(116.5)), village("lost", "乙乡", "南村", nil), {ID: "post", Name: "派出所", Kind: alerts.PolicePost, Township: "甲镇", Place: at(116.13)},
 	}
 	county := County{
 		Rules: rules,
 		Territory: alerts.Territory{Areas: []alerts.Area{
 			{ID: "a", Name: "甲镇", Kind: alerts.AreaTownship}, {ID: "east", Name: "东村", Kind: alerts.AreaVillage, Parent: "a"},
 			{ID: "east-1", Name: "第一网格", Kind: alerts.AreaGrid, Parent: "east", Centre: at(116), Radius: 300},
-		}}.Indexed(),
-		Boxes:   []api.StationInfo{village("box", "甲镇", "东村", 116)},
-		Planned: []api.StationInfo{village("west", "甲镇", "西村", 116.1), village("near", "甲镇", "小庄", 116.105), village("far", "乙乡", "东村", 116.5)},
+			{ID: "b", Name: "乙乡", Kind: alerts.AreaTownship}, {ID: "v:lost", Name: "南村", Kind: alerts.AreaVillage, Parent: "b"},
+			{ID: "lost-1", Name: "第一网格", Kind: alerts.AreaGrid, Parent: "v:lost"},
+		}}.Indexed().WithStations(listed),
+		Boxes: []api.StationInfo{{ID: "box", Kind: alerts.Village, Place: at(116)}, {ID: "post", Kind: alerts.PolicePost, Place: at(116.13)}},
 		People: []alerts.Person{
 			{Home: "post", Grids: []string{"east-1"}, Roles: []alerts.Role{alerts.GridWorker}}, {Home: "west", Roles: []alerts.Role{alerts.GridWorker}},
+			{Home: "post", Grids: []string{"lost-1"}, Roles: []alerts.Role{alerts.GridWorker}},
 			{Home: "far"}, // has left
 		},
 		Heard:   []alerts.ListenerCount{{At: *at(116), Roles: []alerts.Role{alerts.GridWorker}, N: 1}, {At: *at(116.112), Roles: []alerts.Role{alerts.GridWorker}, N: 1}},
-		HasCode: func(id alerts.StationID) bool { return id == "west" },
+		HasCode: func(id alerts.StationID) bool { return id == "west" || id == "lost" },
 	}
 	first := time.Date(2026, 3, 1, 0, 0, 0, 0, alerts.ChinaTime)
 	incident := func(category, township, village, code string) alerts.IncidentSummary {
@@ -65,7 +72,8 @@ func TestTheReportNamesItsDenominatorsAndWhatVillagesLack(t *testing.T) {
 	}
 	for _, want := range []string{
 		"永清县2026年3月平安建设月报", "2026-03-01 至 2026-03-31", "引导诉讼,件,1,矛盾纠纷,2,50,",
-		"无诉讼村街,个,1,本月有记录的村街,2,50,", "本月没有记录的村街,个,2,全部村街,4,50,", "建成村街（建设率）,个,1,全部村街,4,25,", "甲镇,3,1,33.3,2,1,0",
+		"无诉讼村街,个,1,本月有记录的村街,2,50,", "本月没有记录的村街,个,3,全部村街,5,60,", "建成村街（建设率）,个,2,全部村街,5,40,", "甲镇,3,1,33.3,2,1,0",
+		"乙乡,2,1,50,1,1,1", "乙乡,南村,是,,否,0,没有记录",
 		"甲镇,东村,是,,是,1,否", "甲镇,西村,否,网格,否,0,没有记录", "甲镇,小庄,否,人员、网格、上报渠道,是,", "乙乡,东村,否,人员、网格、上报渠道,否,1,是", "另有 1 件事项不在这些村街",
 	} {
 		if !strings.Contains(file.String(), want) {

@@ -8,7 +8,6 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/county/villages"
 )
 
 // What a village needs to be set up.
@@ -25,109 +24,87 @@ type VillageMonth struct {
 	Incidents int            `json:"matters"`
 	Unvisited int            `json:"unvisited,omitempty" doc:"as in the figures; a village with nothing else has no records"`
 	Tallies   map[string]int `json:"tallies,omitempty" doc:"as in the figures"`
-	Lacks     []string       `json:"lacks" enum:"people,grids,way" doc:"people: a grid worker, grid leader, informant or cadre; grids: one in the territory; way: a box, or a report code that phones can open"`
+	Lacks     []string       `json:"lacks" enum:"people,grids,way" doc:"people: a grid worker, grid leader, informant or cadre; grids: one, with or without a border; way: a box, or a report code that phones can open"`
 	Unheard   bool           `json:"unheard,omitempty" doc:"now, whatever the month: by /v1/silence for the kiosk's first alarm, the first wave is not heard in all of it"`
 }
 
 // County is the county as it is today.
 type County struct {
-	Rules          *alerts.Rules
-	Territory      *alerts.Territory
-	Boxes, Planned []api.StationInfo
-	People         []alerts.Person
-	HasCode        func(alerts.StationID) bool // phones can open its report code
-	Heard          []alerts.ListenerCount
-	Mute           []alerts.SilentStation
+	Rules     *alerts.Rules
+	Territory *alerts.Territory // the whole tree
+	Boxes     []api.StationInfo
+	People    []alerts.Person
+	HasCode   func(alerts.StationID) bool // phones can open its report code
+	Heard     []alerts.ListenerCount
+	Mute      []alerts.SilentStation
 }
 
 // Villages returns the villages of a span that lie wholly in the reader's area, by township. count is asked for each township,
 // since villages of two may share a name.
 func (c County) Villages(span alerts.Span, count func(alerts.Span) (alerts.Report, error)) ([]VillageMonth, error) {
-	var listed []alerts.ListedStation
-	for _, st := range slices.Concat(c.Boxes, c.Planned) {
-		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Township: st.Township, Place: st.Place})
-	}
-	list, out := villages.New(c.Territory, listed), []VillageMonth{}
-	lacks, heard, counted := c.lacks(list), c.heardIn(list), map[string]map[string]alerts.Figures{}
-	for _, v := range list.All {
-		if span.Township != "" && v.Township != span.Township || !c.inScope(v, span.Scope) {
+	out, counted := []VillageMonth{}, map[string]map[string]alerts.Figures{}
+	lacks, heard := c.lacks(), c.heardIn()
+	for _, v := range c.Territory.Villages() {
+		township := c.Territory.TownshipOf(v)
+		if span.Township != "" && township != span.Township || span.Scope != nil && !slices.Contains(span.Scope.Areas, v.ID) {
 			continue
 		}
-		if counted[v.Township] == nil {
+		if counted[township] == nil {
 			one := span
-			one.Township = v.Township
+			one.Township = township
 			r, err := count(one)
 			if err != nil {
 				return nil, err
 			}
-			counted[v.Township] = groups(r, alerts.ByVillage)
+			counted[township] = groups(r, alerts.ByVillage)
 		}
-		f := counted[v.Township][v.Name]
-		out = append(out, VillageMonth{v.Name, v.Township, f.Incidents, f.Unvisited, f.Tallies, lacks[v], !heard[v]})
+		f := counted[township][v.Name]
+		out = append(out, VillageMonth{v.Name, township, f.Incidents, f.Unvisited, f.Tallies, lacks[v], !heard[v]})
 	}
 	slices.SortStableFunc(out, func(a, b VillageMonth) int { return cmp.Compare(a.Township, b.Township) })
 	return out, nil
 }
 
-// HasTownship reports whether the territory or a station names a township.
-func (c County) HasTownship(name string) bool {
-	return c.township(name) != nil || slices.ContainsFunc(slices.Concat(c.Boxes, c.Planned), func(s api.StationInfo) bool { return s.Township == name })
-}
-
-func (c County) township(name string) *alerts.Area {
-	for k := range c.Territory.Areas {
-		if a := &c.Territory.Areas[k]; a.Kind == alerts.AreaTownship && a.Name == name {
-			return a
+// lacks returns what each village still needs to be set up. A post's box counts only for the village within whose border it stands.
+func (c County) lacks() map[*alerts.Area][]string {
+	t := c.Territory
+	staffed, boxed := map[*alerts.Area]bool{}, map[*alerts.Area]bool{}
+	for _, box := range c.Boxes {
+		if box.Kind == alerts.Village {
+			boxed[t.VillageAround(t.AreaOfStation(box.ID, box.Place))] = true
+		} else if box.Place != nil {
+			boxed[t.VillageAround(t.AreaAt(*box.Place))] = true
 		}
 	}
-	return nil
-}
-
-func (c County) inScope(v *villages.Village, scope *alerts.Scope) bool {
-	if scope == nil {
-		return true
-	}
-	a := cmp.Or(v.Area, c.township(v.Township))
-	return a != nil && slices.Contains(scope.Areas, a.ID)
-}
-
-// lacks returns what each village still needs to be set up.
-func (c County) lacks(list *villages.List) map[*villages.Village][]string {
-	staffed, boxed := map[*villages.Village]bool{}, map[*villages.Village]bool{}
-	for _, box := range c.Boxes {
-		boxed[cmp.Or(list.OfStation(box.ID), list.At(box.Place))] = true
-	}
+	homes := map[alerts.StationID]bool{}
 	for _, p := range c.People {
 		if p.Has(alerts.GridWorker, alerts.GridLeader, alerts.Informant, alerts.VillageCadre) {
-			staffed[list.OfStation(p.Home)] = true
-			for _, area := range p.Grids {
-				staffed[list.OfArea(area)] = true
+			homes[p.Home] = true
+			for _, id := range p.Grids {
+				staffed[t.VillageAround(t.Area(id))] = true
 			}
 		}
 	}
-	out := map[*villages.Village][]string{}
-	for _, v := range list.All {
-		has := map[string]bool{needPeople: staffed[v], needGrids: v.Grids > 0, needWay: boxed[v] || slices.ContainsFunc(v.Stations, c.HasCode)}
+	out := map[*alerts.Area][]string{}
+	for _, v := range t.Villages() {
+		stations := t.StationsOf(v)
+		has := map[string]bool{
+			needPeople: staffed[v] || slices.ContainsFunc(stations, func(id alerts.StationID) bool { return homes[id] }),
+			needGrids:  v.Kind == alerts.AreaGrid || len(t.GridsIn(v)) > 0,
+			needWay:    boxed[v] || slices.ContainsFunc(stations, c.HasCode),
+		}
 		out[v] = slices.DeleteFunc([]string{needPeople, needGrids, needWay}, func(need string) bool { return has[need] })
 	}
 	return out
 }
 
-// heardIn asks the map of silence about the grids of each village, or else about its position. All must hear the first wave.
-func (c County) heardIn(list *villages.List) map[*villages.Village]bool {
-	of, heard := map[alerts.Spot]*villages.Village{}, map[*villages.Village]bool{}
-	for _, g := range c.Territory.Grids() {
-		if v := list.OfArea(g.ID); v != nil && g.Centre != nil {
-			of[alerts.Spot{Name: g.ID, At: *g.Centre, Radius: g.Radius}], heard[v] = v, true
-		}
-	}
-	for _, v := range list.All {
-		if !heard[v] && v.Place != nil {
-			of[alerts.Spot{Name: v.Township + v.Name, At: *v.Place}], heard[v] = v, true
-		}
-	}
-	for _, x := range firstAlarm(c.Rules).ReachOf(slices.Collect(maps.Keys(of)), c.Heard, c.Mute) {
-		heard[of[x.Spot]] = heard[of[x.Spot]] && x.Reach == alerts.ReachNear
+// heardIn returns the villages all of whose spots on the map of silence hear the first wave. One without a position has none.
+func (c County) heardIn() map[*alerts.Area]bool {
+	t, heard := c.Territory, map[*alerts.Area]bool{}
+	for _, x := range firstAlarm(c.Rules).ReachOf(t.Spots(), c.Heard, c.Mute) {
+		v := t.VillageAround(t.Area(x.Area))
+		others, seen := heard[v]
+		heard[v] = x.Reach == alerts.ReachNear && (others || !seen)
 	}
 	return heard
 }

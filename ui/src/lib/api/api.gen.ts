@@ -6659,7 +6659,7 @@ export interface MonthVillagesResponse {
 }
 export interface VillageMonth {
   /**
-   * people: a grid worker, grid leader, informant or cadre; grids: one in the territory; way: a box, or a report code that phones can open
+   * people: a grid worker, grid leader, informant or cadre; grids: one, with or without a border; way: a box, or a report code that phones can open
    */
   lacks: ('people' | 'grids' | 'way')[];
   matters: number;
@@ -8200,6 +8200,10 @@ export interface SilenceMap {
    */
   mute: string[];
   spots: SilentSpot[];
+  /**
+   * township and name of each village without a position: alarms cannot find its people
+   */
+  unplaced?: string[];
 }
 export interface SilentSpot {
   /**

@@ -58,11 +58,12 @@
       · {timeOf(silence.at, clock.now)}
     </p>
     {#if silence.mute.length}<p class="notice">{say('silence.mute', { stations: silence.mute.map(name).join('、') })}</p>{/if}
+    {#if silence.unplaced}<p class="notice">{say('silence.unplaced', { villages: silence.unplaced.join('、') })}</p>{/if}
     <div class="two">
       <table>
         <thead><tr><th>{say('silence.place')}</th><th>{say('silence.kind')}</th><th>{say('silence.hearing')}</th></tr></thead>
         <tbody>
-          {#each silence.spots as s (s.kind + s.name)}
+          {#each silence.spots as s, k (k)}
             <tr class={s.hearing}>
               <th scope="row">{s.name}</th>
               <td>{say(`silence.kind.${s.kind}`)}</td>

@@ -91,5 +91,5 @@ export const month = {
   'month.lacks.grids': 'grids',
   'month.lacks.way': 'a way to report',
   'month.unheard': 'Villages where nobody near would hear an alarm right now',
-  'month.unheard.means': 'By the map of silence now, whatever the month: somewhere in them the first wave reaches no connected device, or a station nearby does not answer. The police post still gets the alarm.',
+  'month.unheard.means': 'By the map of silence now, whatever the month: somewhere in them the first wave reaches no connected device, a station nearby does not answer, or they have no position. The police post still gets the alarm.',
 };

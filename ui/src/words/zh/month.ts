@@ -91,5 +91,5 @@ export const month = {
   'month.lacks.grids': '网格',
   'month.lacks.way': '上报渠道',
   'month.unheard': '此刻报警附近没有人听到的村街',
-  'month.unheard.means': '按此刻的静默地图，与所选月份无关：村里有地方第一波叫不到在线的设备，或附近的站点联系不上。报警仍会到派出所。',
+  'month.unheard.means': '按此刻的静默地图，与所选月份无关：村里有地方第一波叫不到在线的设备，附近的站点联系不上，或村没有位置。报警仍会到派出所。',
 };
