@@ -226,6 +226,7 @@ func TestTheSilenceMapHasVillagesWithoutABox(t *testing.T) {
 			m.t.Errorf("without a position: %s", unplaced)
 		}
 		m.change(post, alerts.StationID(post), api.PersonChange{ID: "zhao", Name: new("赵明"), Grants: &[]alerts.Grant{{Role: alerts.Dispatcher, Area: "曹家务乡"}}})
+		m.eventually(time.Minute, "he is known", func() bool { _, known := m.nodes[post].Person("zhao"); return known })
 		if spots, unplaced = ask("zhao"); !strings.Contains(spots, "曹家务") || strings.Contains(spots+unplaced, "无名村") || strings.Contains(spots, "远方村") {
 			m.t.Errorf("the desk of another township reads %s and %s", spots, unplaced)
 		}
