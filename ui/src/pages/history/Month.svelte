@@ -6,7 +6,7 @@
   import { officialWords } from '../../words/phrases';
   import { chosen, say } from '../../words/words.svelte';
   import Count from './Count.svelte';
-  import { asked, behind, earlier, ends, listed, monthOf, monthPath, numbers, opensEarlier, percent, places, rated, results, stepped, unanswered, verdictsOf, type Listed, type Number as Figure, type Sheet } from './month';
+  import { asked, earlier, listed, monthOf, monthPath, numbers, opensEarlier, places, results, stepped, type Listed, type Number as Figure, type Sheet } from './month';
   import FigureList from './FigureList.svelte';
   import MonthSummary from './MonthSummary.svelte';
   import MonthVillages from './MonthVillages.svelte';
@@ -77,10 +77,6 @@
 
   const rows = $derived(reports ? places(reports.now, reports.before, reports.sheet.township, reports.villages) : []);
   const outcomes = $derived(reports ? results(tallies, reports.now, reports.before, reports.bases) : []);
-  /** How many of the busiest places are listed; the table has all. */
-  const longest = 6;
-  const busiest = $derived(rows.filter((v) => v.now?.matters).slice(0, longest));
-  const most = $derived(Math.max(1, ...busiest.map((v) => v.now?.matters ?? 0)));
   const head = $derived(say(township ? 'history.village' : 'history.township'));
 
   function shown(n: Figure): string {
@@ -96,14 +92,10 @@
     return say('month.change', { by: `${n.change > 0 ? '+' : '−'}${by}` });
   }
 
-  const partWords = (of: Listed): string => say(`month.part.${of.figure as 'resolved' | 'matters' | 'answered' | 'satisfied' | 'rated'}`, { n: of.n });
+  const partWords = (of: Listed): string => say(`month.part.${of.figure as 'resolved' | 'matters' | 'valid' | 'answered' | 'satisfied' | 'partly' | 'rated'}`, { n: of.n });
   const kinds = (ids: string[]): string => ids.map((id) => officialWords(categories.find((c) => c.id === id), id)).join(say('month.and')) || say('month.of.matters');
   const better = (n: Figure): boolean => !!n.change && n.change > 0 === n.more;
 </script>
-
-{#snippet parts(all: Listed[])}
-  {#each all as of, k (of.figure)}{k ? '/' : ''}<Count {of} text={partWords(of)} {open} />{/each}
-{/snippet}
 
 {#if list}<FigureList {client} of={list} heading={title('month' in list.sheet ? list.sheet : { month, township })} {categories} {stations} {close} />{/if}
 <section class="month" aria-labelledby="month" hidden={!!list}>
@@ -133,11 +125,11 @@
           <strong class="figures">{shown(n)}</strong>
           {#if n.value !== undefined}
             <span class="parts quiet figures">
-              {@render parts(n.of)}
+              {#each n.of as of, k (of.figure)}{of.figure === 'partly' ? '+' : k ? '/' : ''}<Count {of} text={partWords(of)} {open} />{/each}
             </span>
           {/if}
-          {#if n.name === 'answer' && unanswered(now)}
-            <span class="quiet figures"><Count of={listed(sheet, 'unanswered', unanswered(now))} text={say('month.unanswered', { n: unanswered(now) })} {open} /></span>
+          {#if n.name === 'answer' && now.all.unanswered}
+            <span class="quiet figures"><Count of={listed(sheet, 'unanswered', now.all.unanswered)} text={say('month.unanswered', { n: now.all.unanswered })} {open} /></span>
           {:else if n.name === 'satisfied' && now.all.verdicts.unsatisfied}
             {@const of = listed(sheet, 'unsatisfied', now.all.verdicts.unsatisfied)}
             <span class="quiet figures"><Count {of} text={say('month.unsatisfied', { n: of.n })} {open} /></span>
@@ -146,7 +138,7 @@
         </li>
       {/each}
     </ul>
-    {#if outcomes.length || rated(now.all.verdicts)}
+    {#if outcomes.length}
       <ul class="card results" aria-label={say('month.results')}>
         {#each outcomes as r (r.id)}
           {@const name = r.name[chosen.language]}
@@ -158,30 +150,9 @@
             <span class="quiet figures"><Count of={listed(earlier(sheet), 'tally', r.before, { tally: r.id }, name)} text={say('month.was', { n: r.before })} {open} /></span>
           </li>
         {/each}
-        {#each rated(now.all.verdicts) ? ends : [] as end (end)}
-          {@const v = verdictsOf(now.all, end)}
-          <li>
-            <span>{say(`month.verdicts.${end}`)}</span>
-            <strong class="figures">{percent(v.satisfied, rated(v))}</strong>
-            <span class="quiet figures">{@render parts([listed(sheet, 'satisfied', v.satisfied, { end }), listed(sheet, 'rated', rated(v), { end })])}</span>
-          </li>
-        {/each}
       </ul>
     {/if}
     {#if reports.villages.length}<MonthVillages {sheet} villages={reports.villages} {tallies} {open} />{/if}
-    <div class="card places list">
-      <h3>{say('month.busiest')} <span class="quiet">{say('month.villages.why')}</span></h3>
-      <ul>
-        {#each busiest as v (v.name)}
-          {@const [n, done] = [v.now?.matters ?? 0, v.now?.resolved ?? 0]}
-          <li>
-            <span class="where">{v.name}</span>
-            <span class="track"><span class="bar" style="width:{(100 * n) / most}%"><i style="width:{(100 * done) / Math.max(1, n)}%"></i></span></span>
-            <span class="figures pair"><Count of={behind(sheet, v, v.now, 'matters')} {open} /><Count of={behind(sheet, v, v.now, 'resolved')} {open} /></span>
-          </li>
-        {/each}
-      </ul>
-    </div>
     <div class="card places">
       <h3>{say('month.places')}</h3>
       <PlaceTable {sheet} places={rows} all={now.all} before={before.all} {tallies} {head} list={open} open={township ? undefined : (t) => (place = t)} />
@@ -238,12 +209,6 @@
     margin: 0 4px;
     font-size: 1.3em;
   }
-  .pair {
-    display: grid;
-    grid-template-columns: 44px 44px;
-    align-items: center;
-    text-align: right;
-  }
   .parts {
     flex-wrap: wrap;
     display: flex;
@@ -258,38 +223,8 @@
     padding: 18px 22px;
   }
   h3 {
-    display: flex;
-    justify-content: space-between;
-    gap: 12px;
     margin-bottom: 8px;
     font-size: 1.05em;
-  }
-  h3 .quiet {
-    font-weight: 400;
-  }
-  .places li {
-    display: flex;
-    align-items: center;
-    gap: 14px;
-    min-height: 30px;
-  }
-  .where {
-    width: 8em;
-  }
-  .track {
-    flex: 1;
-  }
-  .bar {
-    display: block;
-    min-width: 6px;
-    overflow: hidden;
-    border-radius: 8px;
-    background: var(--line);
-  }
-  .bar i {
-    display: block;
-    height: 14px;
-    background: var(--act);
   }
   @media (max-width: 700px) {
     .numbers {
@@ -299,7 +234,7 @@
       font-size: 1.3em;
     }
   }
-  /* One A4 sheet, black on white; the table repeats the list. */
+  /* One A4 sheet, black on white. */
   @page month {
     size: A4 portrait;
     margin: 12mm;
@@ -317,7 +252,6 @@
       color: #000;
     }
     .choose,
-    .list,
     .places h3 {
       display: none;
     }
