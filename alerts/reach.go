@@ -30,6 +30,21 @@ type Spot struct {
 	Kind   string // grid, landmark or station
 	At     Point
 	Radius float64
+	Area   string // its id, if it is one of Territory.Spots
+}
+
+// Spots returns the Undivided areas that have a position. A village without a border is the point of its station.
+func (t *Territory) Spots() (out []Spot) {
+	for k := range t.Areas {
+		switch a := &t.Areas[k]; {
+		case a.Centre == nil || !t.Undivided(a):
+		case a.Bordered():
+			out = append(out, Spot{Name: a.Name, Kind: "grid", At: *a.Centre, Radius: a.Radius, Area: a.ID})
+		default:
+			out = append(out, Spot{Name: a.Name, Kind: "station", At: *a.Centre, Area: a.ID})
+		}
+	}
+	return out
 }
 
 // Reach says whether an alert raised at a spot now would reach somebody.
@@ -72,7 +87,9 @@ func (c Category) ReachOf(spots []Spot, heard []ListenerCount, mute []SilentStat
 		s := SpotReach{Spot: spot, Reach: ReachNone}
 		best := math.Inf(1)
 		for _, l := range near {
-			best = min(best, l.At.Distance(spot.At)-spot.Radius)
+			if radians(math.Abs(l.At.Lat-spot.At.Lat))*earthRadius-spot.Radius < best { // far cheaper, and never more than the distance
+				best = min(best, l.At.Distance(spot.At)-spot.Radius)
+			}
 		}
 		unsure := slices.ContainsFunc(mute, func(m SilentStation) bool {
 			return m.At == nil || m.At.Distance(spot.At) <= rings[0]+spot.Radius

@@ -27,7 +27,7 @@ type monthVillagesOutput struct {
 		Villages []monthly.VillageMonth `json:"villages" doc:"those wholly in the reader's area"`
 		Partial  bool                   `json:"partial,omitempty" doc:"this station lacks the record of some of them"`
 
-		Bases map[string][]string `json:"bases" doc:"by tally, the categories whose incidents are its denominator; absent: all"`
+		Bases map[string][]string `json:"bases" doc:"by tally, the categories whose incidents, if neither void nor cancelled, are its denominator; absent: all"`
 	}
 }
 
@@ -89,15 +89,18 @@ func (s *historyServer) month(ctx context.Context, c *call, in *monthInput) (*mo
 		return nil, err
 	}
 	county := monthly.County{
-		Rules: s.county.Rules(), Territory: s.county.Territory(), People: s.county.People(), Boxes: s.members.Stations(), Planned: s.homes.withoutBox(),
+		Rules: s.county.Rules(), Territory: s.county.Territory(), People: s.county.People(), Boxes: s.members.Stations(),
 		HasCode: func(home alerts.StationID) bool {
 			at, _ := s.phones.phoneStations(home)
 			return len(at) > 0
 		},
 	}
-	if in.Township != "" && !county.HasTownship(in.Township) {
+	if in.Township != "" && !s.hasTownship(in.Township) {
 		return nil, api.NewProblem(http.StatusUnprocessableEntity, "invalid", "the county has no such township", "give its name as in /v1/stations, or none for the county").At("query.township")
 	}
+	s.silence.watchBriefly()
+	awaitPresence(ctx, s.members, s.silence.responders)
+	county.Heard, county.Mute = s.silence.listeners()
 	r := &monthly.Report{
 		County: s.countyTitle, Span: span, Made: now, Tallies: county.Rules.Tallies, Categories: map[string]alerts.Text{},
 		Partial: s.lacksRecord(in.Township), English: in.Language == "en",
@@ -110,6 +113,12 @@ func (s *historyServer) month(ctx context.Context, c *call, in *monthInput) (*mo
 	}
 	r.Villages, err = county.Villages(span, func(of alerts.Span) (alerts.Report, error) { return past.Report(ctx, of) })
 	return r, err
+}
+
+// hasTownship reports whether the tree or a station names a township.
+func (s *historyServer) hasTownship(name string) bool {
+	return slices.ContainsFunc(s.county.Territory().Areas, func(a alerts.Area) bool { return a.Kind == alerts.AreaTownship && a.Name == name }) ||
+		slices.ContainsFunc(s.homes.all(), func(st api.StationInfo) bool { return st.Township == name })
 }
 
 // lacksRecord reports whether this station does not follow a township's cell; without a township, some cell.

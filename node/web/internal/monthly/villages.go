@@ -2,11 +2,12 @@ package monthly
 
 import (
 	"cmp"
+	"maps"
+	"math"
 	"slices"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
-	"hivemesh/node/internal/county/villages"
 )
 
 // What a village needs to be set up.
@@ -21,143 +22,103 @@ type VillageMonth struct {
 	Name      string         `json:"name"`
 	Township  string         `json:"township"`
 	Incidents int            `json:"matters"`
+	Unvisited int            `json:"unvisited,omitempty" doc:"as in the figures; a village with nothing else has no records"`
 	Tallies   map[string]int `json:"tallies,omitempty" doc:"as in the figures"`
-	Lacks     []string       `json:"lacks" enum:"people,grids,way" doc:"people: a grid worker, grid leader, informant or cadre; grids: one in the territory; way: a box, or a report code that phones can open"`
-	Unheard   bool           `json:"unheard,omitempty" doc:"an alarm's first wave would find no box and nobody at home there"`
+	Lacks     []string       `json:"lacks" enum:"people,grids,way" doc:"people: a grid worker, grid leader, informant or cadre; grids: one, with or without a border; way: a box, or a report code that phones can open"`
+	Unheard   bool           `json:"unheard,omitempty" doc:"now, whatever the month: by /v1/silence for the kiosk's first alarm, the first wave is not heard in all of it"`
 }
 
 // County is the county as it is today.
 type County struct {
-	Rules          *alerts.Rules
-	Territory      *alerts.Territory
-	Boxes, Planned []api.StationInfo
-	People         []alerts.Person
-	HasCode        func(alerts.StationID) bool // phones can open its report code
+	Rules     *alerts.Rules
+	Territory *alerts.Territory // the whole tree
+	Boxes     []api.StationInfo
+	People    []alerts.Person
+	HasCode   func(alerts.StationID) bool // phones can open its report code
+	Heard     []alerts.ListenerCount
+	Mute      []alerts.SilentStation
 }
 
 // Villages returns the villages of a span that lie wholly in the reader's area, by township. count is asked for each township,
 // since villages of two may share a name.
 func (c County) Villages(span alerts.Span, count func(alerts.Span) (alerts.Report, error)) ([]VillageMonth, error) {
-	s, out := c.survey(), []VillageMonth{}
-	counted := map[string]map[string]alerts.Figures{}
-	for _, v := range s.list.All {
-		if span.Township != "" && v.Township != span.Township || !c.inScope(v, span.Scope) {
+	out, counted := []VillageMonth{}, map[string]map[string]alerts.Figures{}
+	lacks, heard := c.lacks(), c.heardIn()
+	for _, v := range c.Territory.Villages() {
+		township := c.Territory.TownshipOf(v)
+		if span.Township != "" && township != span.Township || span.Scope != nil && !slices.Contains(span.Scope.Areas, v.ID) {
 			continue
 		}
-		if counted[v.Township] == nil {
+		if counted[township] == nil {
 			one := span
-			one.Township = v.Township
+			one.Township = township
 			r, err := count(one)
 			if err != nil {
 				return nil, err
 			}
-			counted[v.Township] = groups(r, alerts.ByVillage)
+			counted[township] = groups(r, alerts.ByVillage)
 		}
-		f := counted[v.Township][v.Name]
-		out = append(out, VillageMonth{v.Name, v.Township, f.Incidents, f.Tallies, s.lacks(v), !s.hears(v)})
+		f := counted[township][v.Name]
+		out = append(out, VillageMonth{v.Name, township, f.Incidents, f.Unvisited, f.Tallies, lacks[v], !heard[v]})
 	}
 	slices.SortStableFunc(out, func(a, b VillageMonth) int { return cmp.Compare(a.Township, b.Township) })
 	return out, nil
 }
 
-// HasTownship reports whether the territory or a station names a township.
-func (c County) HasTownship(name string) bool {
-	return c.township(name) != nil || slices.ContainsFunc(slices.Concat(c.Boxes, c.Planned), func(s api.StationInfo) bool { return s.Township == name })
-}
-
-func (c County) township(name string) *alerts.Area {
-	for k := range c.Territory.Areas {
-		if a := &c.Territory.Areas[k]; a.Kind == alerts.AreaTownship && a.Name == name {
-			return a
-		}
-	}
-	return nil
-}
-
-func (c County) inScope(v *villages.Village, scope *alerts.Scope) bool {
-	if scope == nil {
-		return true
-	}
-	a := cmp.Or(v.Area, c.township(v.Township))
-	return a != nil && slices.Contains(scope.Areas, a.ID)
-}
-
-// survey says what each village has.
-type survey struct {
-	list                  *villages.List
-	staffed, boxed, woken map[*villages.Village]bool
-	hasCode               func(alerts.StationID) bool
-	listeners             []alerts.Point // boxes, and the homes of people whom an alarm calls
-	ring                  float64        // metres
-}
-
-func (c County) survey() survey {
-	var listed []alerts.ListedStation
-	for _, st := range slices.Concat(c.Boxes, c.Planned) {
-		listed = append(listed, alerts.ListedStation{ID: st.ID, Name: st.Name, Kind: st.Kind, Township: st.Township, Place: st.Place})
-	}
-	type set = map[*villages.Village]bool
-	ring, wakes := firstWave(c.Rules)
-	s := survey{list: villages.New(c.Territory, listed), staffed: set{}, boxed: set{}, woken: set{}, hasCode: c.HasCode, ring: ring}
-	listens := map[alerts.StationID]bool{}
+// lacks returns what each village still needs to be set up. A post's box counts only for the village within whose border it stands.
+func (c County) lacks() map[*alerts.Area][]string {
+	t := c.Territory
+	staffed, boxed := map[*alerts.Area]bool{}, map[*alerts.Area]bool{}
 	for _, box := range c.Boxes {
-		listens[box.ID] = true
-		s.boxed[cmp.Or(s.list.OfStation(box.ID), s.list.At(box.Place))] = true
+		if box.Kind == alerts.Village {
+			boxed[t.VillageAround(t.AreaOfStation(box.ID, box.Place))] = true
+		} else if box.Place != nil {
+			boxed[t.VillageAround(t.AreaAt(*box.Place))] = true
+		}
 	}
+	homes := map[alerts.StationID]bool{}
 	for _, p := range c.People {
-		staff, called := p.Has(alerts.GridWorker, alerts.GridLeader, alerts.Informant, alerts.VillageCadre), p.Has(wakes...)
-		listens[p.Home] = listens[p.Home] || called
-		own := []*villages.Village{s.list.OfStation(p.Home)}
-		for _, area := range p.Grids {
-			own = append(own, s.list.OfArea(area))
-		}
-		for _, v := range own {
-			s.staffed[v], s.woken[v] = s.staffed[v] || staff, s.woken[v] || called
+		if p.Has(alerts.GridWorker, alerts.GridLeader, alerts.Informant, alerts.VillageCadre) {
+			homes[p.Home] = true
+			for _, id := range p.Grids {
+				staffed[t.VillageAround(t.Area(id))] = true
+			}
 		}
 	}
-	for _, st := range listed {
-		if listens[st.ID] && st.Place != nil {
-			s.listeners = append(s.listeners, *st.Place)
+	out := map[*alerts.Area][]string{}
+	for _, v := range t.Villages() {
+		stations := t.StationsOf(v)
+		has := map[string]bool{
+			needPeople: staffed[v] || slices.ContainsFunc(stations, func(id alerts.StationID) bool { return homes[id] }),
+			needGrids:  v.Kind == alerts.AreaGrid || len(t.GridsIn(v)) > 0,
+			needWay:    boxed[v] || slices.ContainsFunc(stations, c.HasCode),
 		}
-	}
-	return s
-}
-
-// firstWave returns the smallest first ring of the alarms that call the public, and the roles that these call.
-func firstWave(r *alerts.Rules) (metres float64, wakes []alerts.Role) {
-	for _, c := range r.Categories {
-		switch {
-		case len(c.Rings) == 0 || c.PoliceOnly():
-		case metres == 0 || c.Rings[0] < metres:
-			metres, wakes = c.Rings[0], c.Wakes
-		case c.Rings[0] == metres:
-			wakes = slices.Concat(wakes, c.Wakes)
-		}
-	}
-	return metres, wakes
-}
-
-func (s survey) lacks(v *villages.Village) []string {
-	out := []string{}
-	if !s.staffed[v] {
-		out = append(out, needPeople)
-	}
-	if v.Grids == 0 {
-		out = append(out, needGrids)
-	}
-	if !s.boxed[v] && !slices.ContainsFunc(v.Stations, s.hasCode) {
-		out = append(out, needWay)
+		out[v] = slices.DeleteFunc([]string{needPeople, needGrids, needWay}, func(need string) bool { return has[need] })
 	}
 	return out
 }
 
-func (s survey) hears(v *villages.Village) bool {
-	reach := s.ring
-	if v.Area != nil {
-		reach += v.Area.Radius
+// heardIn returns the villages all of whose spots on the map of silence hear the first wave. One without a position has none.
+func (c County) heardIn() map[*alerts.Area]bool {
+	t, heard := c.Territory, map[*alerts.Area]bool{}
+	for _, x := range firstAlarm(c.Rules).ReachOf(t.Spots(), c.Heard, c.Mute) {
+		v := t.VillageAround(t.Area(x.Area))
+		others, seen := heard[v]
+		heard[v] = x.Reach == alerts.ReachNear && (others || !seen)
 	}
-	near := func(p alerts.Point) bool { return v.Place != nil && p.Distance(*v.Place) <= reach }
-	return s.boxed[v] || s.woken[v] || slices.ContainsFunc(s.listeners, near)
+	return heard
+}
+
+// firstAlarm returns the category on which the map of silence opens, the first alarm among a kiosk's buttons; or one that calls nobody.
+func firstAlarm(r *alerts.Rules) alerts.Category {
+	first := alerts.Category{Rings: []float64{0}, Order: math.MaxInt}
+	for _, id := range slices.Sorted(maps.Keys(r.Categories)) {
+		c := r.Categories[id]
+		if c.Order = cmp.Or(c.Order, math.MaxInt-1); len(c.Rings) > 0 && c.Order < first.Order {
+			first = c
+		}
+	}
+	return first
 }
 
 func among(list []VillageMonth, is func(VillageMonth) bool) share {
@@ -171,7 +132,7 @@ func among(list []VillageMonth, is func(VillageMonth) bool) share {
 }
 
 func (v VillageMonth) setUp() bool      { return len(v.Lacks) == 0 }
-func (v VillageMonth) unrecorded() bool { return v.Incidents == 0 }
+func (v VillageMonth) unrecorded() bool { return v.Incidents == v.Unvisited }
 
 // without counts the villages that have no incident with a result, of those that recorded anything.
 func without(list []VillageMonth, tally string) share {

@@ -4186,7 +4186,7 @@ export interface OperatorText {
 }
 export interface Cover {
   /**
-   * of these, stations where an incident was raised
+   * of these, stations where an incident was raised that is not unvisited
    */
   raised: number;
   /**
@@ -4665,6 +4665,10 @@ export interface Figures {
    */
   followed_up: number;
   /**
+   * of the resolved: finished by the village, not by a court, a department or the desk
+   */
+  in_village?: number;
+  /**
    * of the resolved: the verdicts were counted
    */
   judged: number;
@@ -4691,6 +4695,14 @@ export interface Figures {
   tallies?: {
     [k: string]: number;
   };
+  /**
+   * without an answer; rounds need none
+   */
+  unanswered?: number;
+  /**
+   * rounds and faults that a station raised and nobody went to: no sign of life
+   */
+  unvisited?: number;
   verdicts: Verdicts;
   /**
    * of the resolved: checked by somebody who did not handle it
@@ -6663,7 +6675,7 @@ export interface ModemTest {
 }
 export interface MonthVillagesResponse {
   /**
-   * by tally, the categories whose incidents are its denominator; absent: all
+   * by tally, the categories whose incidents, if neither void nor cancelled, are its denominator; absent: all
    */
   bases: {
     [k: string]: string[] | null;
@@ -6679,7 +6691,7 @@ export interface MonthVillagesResponse {
 }
 export interface VillageMonth {
   /**
-   * people: a grid worker, grid leader, informant or cadre; grids: one in the territory; way: a box, or a report code that phones can open
+   * people: a grid worker, grid leader, informant or cadre; grids: one, with or without a border; way: a box, or a report code that phones can open
    */
   lacks: ('people' | 'grids' | 'way')[];
   matters: number;
@@ -6692,9 +6704,13 @@ export interface VillageMonth {
   };
   township: string;
   /**
-   * an alarm's first wave would find no box and nobody at home there
+   * now, whatever the month: by /v1/silence for the kiosk's first alarm, the first wave is not heard in all of it
    */
   unheard?: boolean;
+  /**
+   * as in the figures; a village with nothing else has no records
+   */
+  unvisited?: number;
 }
 export interface MoveView {
   /**
@@ -8216,6 +8232,10 @@ export interface SilenceMap {
    */
   mute: string[];
   spots: SilentSpot[];
+  /**
+   * township and name of each village without a position: alarms cannot find its people
+   */
+  unplaced?: string[];
 }
 export interface SilentSpot {
   /**
