@@ -90,7 +90,7 @@ func (c County) lacks() map[*alerts.Area][]string {
 		stations := t.StationsOf(v)
 		has := map[string]bool{
 			needPeople: staffed[v] || slices.ContainsFunc(stations, func(id alerts.StationID) bool { return homes[id] }),
-			needGrids:  v.Kind == alerts.AreaGrid || len(t.GridsIn(v)) > 0,
+			needGrids:  v.Bordered() || len(t.GridsIn(v)) > 0,
 			needWay:    boxed[v] || slices.ContainsFunc(stations, c.HasCode),
 		}
 		out[v] = slices.DeleteFunc([]string{needPeople, needGrids, needWay}, func(need string) bool { return has[need] })
