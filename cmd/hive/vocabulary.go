@@ -107,6 +107,15 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 			v.areas = append(v.areas, choice{id: f.Properties.ID, name: f.Properties.Name})
 		}
 	}
+	if tree := c.areas(ctx); tree != nil {
+		v.areas = nil
+		for _, a := range tree {
+			v.areas = append(v.areas, choice{id: a.ID, name: a.Name})
+		}
+		for k, a := range tree {
+			v.areas[k].township = nameOf(v.areas, a.Parent)
+		}
+	}
 	var rules api.RulesResponse
 	if err := c.get(ctx, "/v1/rules", &rules); err != nil {
 		return v, err
@@ -122,6 +131,21 @@ func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
 		v.roles.Roles[r.ID] = r.RoleRow
 	}
 	return v, nil
+}
+
+// namedArea is a township, village, grid or street, with or without a border.
+type namedArea struct {
+	ID, Name, Parent string
+	Stations         []alerts.StationID
+}
+
+// areas returns the county's tree of names; nil from an older station, which has only its territory.
+func (c *remote) areas(ctx context.Context) []namedArea {
+	var tree struct{ Areas []namedArea }
+	if c.get(ctx, "/v1/areas", &tree) != nil {
+		return nil
+	}
+	return tree.Areas
 }
 
 func nameOf(all []choice, id string) string {

@@ -2,9 +2,13 @@ package web
 
 import (
 	"context"
+	"net/http"
 
 	"hivemesh/alerts"
+	"hivemesh/node/api"
 	"hivemesh/node/internal/county/rounds"
+	"hivemesh/node/internal/incident/intake"
+	"hivemesh/node/internal/office/lists"
 	"hivemesh/node/internal/office/territoryfile"
 )
 
@@ -35,6 +39,8 @@ type Grid struct {
 	Village  string       `json:"village,omitempty"`
 	Place    alerts.Point `json:"place"`
 	Radius   float64      `json:"radius"`
+
+	Borderless bool `json:"borderless,omitempty" doc:"a village of which only the position is known; its radius is a guess"`
 }
 
 // Street is a street of a village.
@@ -82,7 +88,7 @@ func territoryView(t *alerts.Territory) Territory {
 		a := &t.Areas[k]
 		switch village := t.VillageAround(a); {
 		case t.Undivided(a) && a.Centre != nil:
-			g := Grid{ID: a.ID, Name: a.Name, Township: t.TownshipOf(a), Place: *a.Centre, Radius: t.Circle(a).Radius}
+			g := Grid{ID: a.ID, Name: a.Name, Township: t.TownshipOf(a), Place: *a.Centre, Radius: t.Circle(a).Radius, Borderless: !a.Bordered()}
 			if village != a {
 				g.Village = village.Name
 			}
@@ -156,10 +162,11 @@ type areasOutput struct {
 	Body struct {
 		Version uint64      `json:"version" doc:"of the territory"`
 		Areas   []namedArea `json:"areas"`
+		Own     []string    `json:"own,omitempty" doc:"the villages in which the caller works; her small matters belong to the first"`
 	}
 }
 
-func (s *configServer) areas(context.Context, *call, *struct{}) (*areasOutput, error) {
+func (s *configServer) areas(_ context.Context, c *call, _ *struct{}) (*areasOutput, error) {
 	t, out := s.county.Territory(), &areasOutput{}
 	out.Body.Version, out.Body.Areas = t.Version, make([]namedArea, len(t.Areas))
 	for k := range t.Areas {
@@ -172,5 +179,40 @@ func (s *configServer) areas(context.Context, *call, *struct{}) (*areasOutput, e
 		}
 		out.Body.Areas[k] = n
 	}
+	for _, village := range intake.OwnVillages(t, c.who.Subject) {
+		out.Body.Own = append(out.Body.Own, village.ID)
+	}
 	return out, nil
+}
+
+type changeAreaInput struct {
+	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
+	Body   api.ChangeAreaRequest
+}
+
+func (s *configServer) changeArea(ctx context.Context, c *call, in *changeAreaInput) (*submittedOutput, error) {
+	if err := s.county.Rules().May(c.who.Subject, alerts.Action(alerts.KindTerritorySet), nil); err != nil {
+		return nil, err
+	}
+	t := s.county.Territory()
+	if in.Body.Version != t.Version {
+		return nil, &api.Refusal{Incident: alerts.DirectoryID, Code: alerts.Stale, Reason: "the territory has changed; read it again"}
+	}
+	text, err := lists.ChangeArea(t, isPersonOf(s.county), in.Body)
+	if err != nil {
+		return nil, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body")
+	}
+	set := &setConfigInput{in.Prefer, api.SetConfigRequest{ID: in.Body.ID, Text: string(text)}}
+	if in.Body.Accept {
+		lost, _ := s.configLosses(c, alerts.KindTerritorySet, set.Body.Text) // setTerritory meets the same error
+		set.Body.Confirm = lost.Confirm
+	}
+	return s.setTerritory(ctx, c, set)
+}
+
+func isPersonOf(county County) func(alerts.PersonID) bool {
+	return func(id alerts.PersonID) bool {
+		_, known := county.Person(id)
+		return known
+	}
 }

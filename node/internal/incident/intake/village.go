@@ -64,7 +64,7 @@ func (in Intake) villageOf(b alerts.Raised, from api.StationInfo) (found alerts.
 // border holds it; otherwise the village that he names, or his own if it is close, is a better guess than the nearest.
 func (in Intake) inOwnVillage(by alerts.Subject, home api.StationInfo, r Report, p alerts.Place) alerts.Place {
 	t := in.station.Territory()
-	here, own := t.VillageAround(t.AreaOf(alerts.Place{Point: p.Point})), ownVillages(t, by)
+	here, own := t.VillageAround(t.AreaOf(alerts.Place{Point: p.Point})), OwnVillages(t, by)
 	namedOr := func(other *alerts.Area) *alerts.Area {
 		if named := t.VillageAround(villageNamed(t, p.Words, *p.Point)); t.IsVillage(named) {
 			return named
@@ -113,8 +113,8 @@ func reaches(village *alerts.Area, p alerts.Point) bool {
 	return village.Centre == nil || village.Centre.Distance(p) <= village.Radius+fields
 }
 
-// ownVillages returns the villages of somebody who works in them: that of her home, and those of her grids.
-func ownVillages(t *alerts.Territory, by alerts.Subject) (out []*alerts.Area) {
+// OwnVillages returns the villages of somebody who works in them: that of her home, and those of her grids.
+func OwnVillages(t *alerts.Territory, by alerts.Subject) (out []*alerts.Area) {
 	if by.Dispatches() || !by.Has(alerts.GridWorker, alerts.GridLeader, alerts.VillageCadre, alerts.Informant) {
 		return nil
 	}

@@ -32,11 +32,16 @@ type peer struct {
 	*roomtest.Cluster
 	older []alerts.StationID
 	cut   bool
+
+	beforeNames []alerts.StationID // older than alerts.FormatNames only
 }
 
 func (p *peer) StationsBelowFormat(format uint64) []alerts.StationID {
 	if format < alerts.FormatOffice {
 		return nil
+	}
+	if format >= alerts.FormatNames && p.older == nil {
+		return p.beforeNames
 	}
 	return p.older
 }

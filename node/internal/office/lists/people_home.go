@@ -8,6 +8,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/office/territoryfile"
 	"hivemesh/node/sheet"
 )
 
@@ -129,8 +130,8 @@ func (pl *planner) serveVillages(e *entry) []error {
 	e.wishes = among(e.wishes, func(w wish) bool { return w.hasArea })
 	for _, w := range unbounded {
 		for _, id := range e.villages {
-			village := pl.territory.VillageAround(pl.territory.AreaOfStation(id, nil))
-			if village == nil || !slices.Contains(pl.territory.StationsOf(village), id) {
+			village := pl.villageAt(id)
+			if village == nil {
 				return []error{alerts.Mistakef("此人写在几个地方，而%s不是村。请只写一个，把负责的村写在“范围”一列。",
 					"this person is listed in several places, and %s is no village; give one, and the villages in a column 范围", pl.homes.label(string(id)))}
 			}
@@ -159,7 +160,7 @@ func (pl *planner) impliedHome(e *entry) (text, township string, _ error) {
 	}
 	above, forAll := e.cell(colHome), pl.forAll[colHome]
 	switch {
-	case forAll == "" && names(gridEnding.ReplaceAllString(e.cell(colGrid), "")):
+	case forAll == "" && names(territoryfile.GridEnding.ReplaceAllString(e.cell(colGrid), "")):
 	case above != "":
 		text = above
 		e.note("村名空着，按上一行算作%s。", "the village is empty, and is taken from the row above: %s", text)
@@ -167,7 +168,7 @@ func (pl *planner) impliedHome(e *entry) (text, township string, _ error) {
 	case forAll != "":
 		return forAll, "", nil
 	case section != "": // it may be a village that is not listed yet, so the sheet's name does not hold
-		return "", "", alerts.Mistakef("没有填村，上方的小标题“%s”也不是已登记的村。请改正小标题或加一列“村”；村还没登记的，请先到“村庄站点”里添加。",
+		return "", "", alerts.Mistakef("没有填村，上方的小标题“%s”也不是已登记的村。请改正小标题或加一列“村”；村还没登记的，请先到“村庄网格”里添加。",
 			"the station is missing, and the heading %q names none; correct it, add a column for the village, or add the village first", section)
 	default:
 		whole, err := pl.sheetHome(e, township)

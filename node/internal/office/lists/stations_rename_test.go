@@ -12,8 +12,7 @@ import (
 func TestARenamedVillageHasOneName(t *testing.T) {
 	inOffice(t, func(o *office) {
 		o.addEastVillage()
-		s := Stations{County: o.County, Registry: o.People, Office: o, Door: o.Door}
-		o.kinds["stations"] = s.Kind()
+		s := o.stations()
 		rename := func(id alerts.StationID, name string) error {
 			_, err := s.ChangeStation(o.t.Context(), o.clerk, api.ChangeStationRequest{Do: api.CorrectStation, Station: id, Name: name})
 			return err

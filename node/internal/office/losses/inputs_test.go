@@ -37,7 +37,7 @@ func TestRulesNameTheInputsThatLoseTheirCategory(t *testing.T) {
 
 func TestARemovedStationNamesItsInputs(t *testing.T) {
 	before := []alerts.ListedStation{{ID: "post", Name: "派出所"}, {ID: "works", Name: "家具厂"}}
-	list := OfStations(countyWithInputs(), before, before[:1])
+	list := OfStations(countyWithInputs(), before, before[:1], countyWithInputs().Territory)
 	if got := summary(t, list); !slices.Equal(got, []string{"station works.inputs.i1", "station works"}) || !strings.HasSuffix(list[0].What.Zh, "：门卫按钮") {
 		t.Errorf("losses: %+v", list)
 	}

@@ -62,7 +62,7 @@ func TestAHandwrittenTerritorySaysWhyItReplacesAndCanBeAdded(t *testing.T) {
 	says(t, p.Warnings, "会被删除：韩村镇、联合派出所、辛屯村、张永村")
 	notes(t, p, "新增 1 个区域：东村")
 	notes(t, p, "1 个区域换了代码：联合县")
-	notes(t, p, "还有 2 个村不在辖区里，上报时选不到：辛屯村、张永村") // though 辛屯村 would lie in 东村
+	notes(t, p, "还有 2 个村没有边界：辛屯村、张永村") // though 辛屯村 would lie in 东村
 
 	p = previewOf(t, c, file, api.TerritoryChoices{Mode: api.TerritoryAdd})
 	next := saved(t, p)

@@ -2986,6 +2986,10 @@ export interface SimilarIncident {
 export interface AreasResponse {
   areas: NamedArea[];
   /**
+   * the villages in which the caller works; her small matters belong to the first
+   */
+  own?: string[];
+  /**
    * of the territory
    */
   version: number;
@@ -3653,6 +3657,34 @@ export interface CellView {
 }
 export interface CellsResponse {
   cells: CellView[];
+}
+export interface ChangeAreaRequest {
+  /**
+   * accepts what the change takes away, which 409 takes_away lists
+   */
+  accept?: boolean;
+  /**
+   * id of the grid or street to rename or remove; absent: a new one
+   */
+  area?: string;
+  /**
+   * client-generated id; a retry with the same id makes no second change
+   */
+  id?: string;
+  /**
+   * of a new one
+   */
+  kind?: 'grid' | 'street';
+  name?: string;
+  /**
+   * id of the village or grid in which a new one lies
+   */
+  parent?: string;
+  remove?: boolean;
+  /**
+   * of the territory that was shown; if another is in force, the answer is 409
+   */
+  version: number;
 }
 export interface ChangeCellRequest {
   /**
@@ -4785,6 +4817,10 @@ export interface GoOnRequest {
     | ['sms' | 'call' | 'line', 'sms' | 'call' | 'line', 'sms' | 'call' | 'line'];
 }
 export interface Grid {
+  /**
+   * a village of which only the position is known; its radius is a guess
+   */
+  borderless?: boolean;
   id: string;
   name: string;
   place: Point;
@@ -6139,7 +6175,7 @@ export interface ListChoices {
    */
   accept?: boolean;
   /**
-   * add the preview's new_streets to the territory
+   * add the preview's new_grids and new_streets to the territory
    */
   add_streets?: boolean;
   /**
@@ -6238,6 +6274,10 @@ export interface ListPreview {
    * required columns that no header stands for
    */
   missing?: string[];
+  /**
+   * grids of people that the territory lacks, each after the name of its village; add_streets adds them
+   */
+  new_grids?: string[];
   /**
    * streets of informants that the territory lacks, each after the name of its grid; add_streets adds them
    */

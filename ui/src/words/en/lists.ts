@@ -47,6 +47,8 @@ export const enLists = {
   'list.word.none.station': 'Leave these people out',
   'list.word.none.status': 'Ignore the cell, and import the row',
   'list.streets.add': 'Also add the new streets on this list ({n})',
+  'list.grids.add': 'Also add the new grids on this list ({grids})',
+  'list.areas.add': 'Also add the new grids ({grids}) and streets ({n}) on this list',
   'list.streets.check': 'Check their spelling first',
   'list.all': 'Values for the whole list',
   'list.all.roles': 'People without a role or job title become',
