@@ -94,7 +94,7 @@ var writingRoutes = []string{
 	"/v1/inputs", "/v1/inputs/{input}",
 	"/v1/people/{person}/bell", "/v1/people/{person}/bell/addresses", "/v1/people/{person}/bell/test",
 	"/v1/people/{person}/bell/confirm", "/v1/people/{person}/unrung", // the second names people to an admin, who may list them anyway
-	"/v1/stations", "/v1/changes/{index}/undo", "/v1/territory/preview",
+	"/v1/stations", "/v1/areas", "/v1/changes/{index}/undo", "/v1/territory/preview",
 	"/v1/rules/hearing",                          // counts of people, for an alarm that was never raised
 	"/v1/lists/{kind}", "/v1/lists/{kind}/check", // an admin's own file, set against the people whom he may list anyway
 	"/v1/map/check", "/v1/map/confirm", "/v1/pairings", "/v1/stations/{station}/retirement",

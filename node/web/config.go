@@ -29,10 +29,11 @@ type configServer struct {
 	governor  Governor
 	changes   ConfigChanges
 	tracker   eventTracker
+	list      StationList // may be nil
 }
 
-func newConfigServer(p *parts) *configServer {
-	return &configServer{county: p.county, incidents: p.incidents, governor: p.governor, changes: p.changes, tracker: p.tracker}
+func newConfigServer(p *parts, list StationList) *configServer {
+	return &configServer{county: p.county, incidents: p.incidents, governor: p.governor, changes: p.changes, tracker: p.tracker, list: list}
 }
 
 func (s *configServer) routes(r *router) {

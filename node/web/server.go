@@ -172,7 +172,7 @@ func New(cfg Config) *Server {
 	for _, subject := range []interface{ routes(*router) }{
 		s.health, s.enrolment, s.accessLog,
 		newSessionServer(p), newRecoveryServer(p), newPeopleServer(p), newRegisterServer(p), newBellServer(p), newAuditServer(p),
-		newHeldServer(p), newConfigServer(p), newMapServer(p), newStationServer(p), newCellServer(p), newRaiseServer(p),
+		newHeldServer(p), newConfigServer(p, cfg.StationList), newMapServer(p), newStationServer(p), newCellServer(p), newRaiseServer(p),
 		newVisitServer(p),
 		newActionServer(p), newIncidentServer(p), newDispatchServer(p), newTeamServer(p), newNearbyServer(p), newCommTestServer(p), newPhotoServer(p),
 		newHistoryServer(p), newBoardServer(p), newDutyServer(p), newSilenceServer(p), newSocketServer(p), newPageServer(p),

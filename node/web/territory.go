@@ -7,7 +7,6 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county/rounds"
-	"hivemesh/node/internal/office/lists"
 	"hivemesh/node/internal/office/territoryfile"
 )
 
@@ -191,7 +190,10 @@ func (s *configServer) changeArea(ctx context.Context, c *call, in *changeAreaIn
 	if in.Body.Version != t.Version {
 		return nil, &api.Refusal{Incident: alerts.DirectoryID, Code: alerts.Stale, Reason: "the territory has changed; read it again"}
 	}
-	text, err := lists.ChangeArea(t, isPersonOf(s.county), in.Body)
+	if s.list == nil {
+		return nil, listProblem(api.ErrNoSuchList)
+	}
+	text, err := s.list.ChangeArea(t, in.Body)
 	if err != nil {
 		return nil, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body")
 	}
@@ -201,11 +203,4 @@ func (s *configServer) changeArea(ctx context.Context, c *call, in *changeAreaIn
 		set.Body.Confirm = lost.Confirm
 	}
 	return s.setTerritory(ctx, c, set)
-}
-
-func isPersonOf(county County) func(alerts.PersonID) bool {
-	return func(id alerts.PersonID) bool {
-		_, known := county.Person(id)
-		return known
-	}
 }

@@ -88,7 +88,10 @@ func (s *territoryFileServer) preview(ctx context.Context, c *call, in *territor
 }
 
 func (s *territoryFileServer) known() territoryfile.County {
-	c := territoryfile.County{Territory: s.county.Territory(), Person: isPersonOf(s.county)}
+	c := territoryfile.County{Territory: s.county.Territory(), Person: func(id alerts.PersonID) bool {
+		_, known := s.county.Person(id)
+		return known
+	}}
 	for _, st := range s.homes.members.Stations() {
 		if st.Format > 0 && st.Format < alerts.FormatNearby {
 			c.Older = append(c.Older, st.Name)

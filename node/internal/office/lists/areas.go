@@ -100,7 +100,7 @@ func withDrafts(t *alerts.Territory, drafts []*alerts.Area) *alerts.Territory {
 }
 
 // ChangeArea returns the text of t with one grid or street added, renamed or removed. Its errors are alerts.Mistakes.
-func ChangeArea(t *alerts.Territory, isPerson func(alerts.PersonID) bool, c api.ChangeAreaRequest) ([]byte, error) {
+func (s Stations) ChangeArea(t *alerts.Territory, c api.ChangeAreaRequest) ([]byte, error) {
 	n := newNaming(t, func(*alerts.Territory, ...string) error { return nil }) // the text is checked when it is proposed
 	next, old := t.Indexed(), t.Area(c.Area)
 	if c.Area != "" {
@@ -116,7 +116,7 @@ func ChangeArea(t *alerts.Territory, isPerson func(alerts.PersonID) bool, c api.
 			}
 		}
 		next.Areas = among(next.Areas, func(a alerts.Area) bool { return a.ID != old.ID })
-		return territoryText(next, isPerson)
+		return territoryText(next, s.Registry)
 	}
 	in := t.Area(c.Parent)
 	if c.Kind == "" || in != nil && in.Kind == alerts.AreaStreet {
@@ -133,5 +133,5 @@ func ChangeArea(t *alerts.Territory, isPerson func(alerts.PersonID) bool, c api.
 	default:
 		next = withDrafts(t, []*alerts.Area{a})
 	}
-	return territoryText(next, isPerson)
+	return territoryText(next, s.Registry)
 }

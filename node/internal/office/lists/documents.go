@@ -28,19 +28,19 @@ type document struct {
 }
 
 // territoryText writes an edited copy of the tree. A new version may not name people who were erased.
-func territoryText(t *alerts.Territory, isPerson func(alerts.PersonID) bool) ([]byte, error) {
+func territoryText(t *alerts.Territory, registry *people.Registry) ([]byte, error) {
 	for k := range t.Areas {
-		t.Areas[k].People = among(t.Areas[k].People, isPerson)
+		t.Areas[k].People = among(t.Areas[k].People, func(id alerts.PersonID) bool {
+			_, known := registry.Person(id)
+			return known
+		})
 	}
 	return t.GeoJSON()
 }
 
 // nextTerritory checks a copy of the territory in which a list has added or renamed areas. That must take nothing away.
 func nextTerritory(office Office, registry *people.Registry, by alerts.Subject, t *alerts.Territory) (document, error) {
-	text, err := territoryText(t, func(id alerts.PersonID) bool {
-		_, known := registry.Person(id)
-		return known
-	})
+	text, err := territoryText(t, registry)
 	if err != nil {
 		return document{}, err
 	}

@@ -146,7 +146,7 @@ func TestOneGridOrStreetIsChanged(t *testing.T) {
 		o.bringTable("编号,乡镇,村,网格,街巷\nliulin,柳河镇,柳林村,第一网格,东街\n")
 		grid := o.County.Territory().Area("第一网格").ID
 		change := func(c api.ChangeAreaRequest) error {
-			text, err := ChangeArea(o.County.Territory(), func(alerts.PersonID) bool { return true }, c)
+			text, err := o.stations().ChangeArea(o.County.Territory(), c)
 			if err == nil {
 				o.settle(o.SetConfig(o.t.Context(), o.clerk, c.Name+c.Area, alerts.KindTerritorySet, text))
 			}
