@@ -10,9 +10,9 @@ type TaskName string
 
 // The dated tasks. The clocks among them count days.
 const (
-	TaskWish        TaskName = "wish"        // the time a resident asked for, until the desk sets an appointment
-	TaskAppointment TaskName = "appointment" // the agreed time
-	TaskVisit       TaskName = "visit"       // a visit that was announced to a reporter
+	TaskWish        TaskName = "wish"        // the time a resident asked for, until it is answered
+	TaskAppointment TaskName = "appointment" // the agreed time, set by a desk
+	TaskVisit       TaskName = "visit"       // the agreed time, told to the reporter by a worker
 	TaskStep        TaskName = "step"        // a template step due some time after another one, such as a revisit
 	TaskDue         TaskName = TaskName(ClockDue)
 	TaskDepartment  TaskName = TaskName(ClockDepartment)
@@ -39,9 +39,9 @@ func (r *Rules) agenda(i *Incident, clocks []Clock) []Task {
 	var out []Task
 	if !i.Status.Closed() {
 		for _, m := range i.withOwnAppointments(i.MergedIncidents) {
-			out = append(out, m.appointments()...)
+			out = append(out, i.appointments(m)...)
 		}
-		out = append(out, i.visits()...)
+		out = slices.CompactFunc(out, func(a, b Task) bool { return a.Name == b.Name && a.At.Equal(b.At) }) // each reporter is told
 	}
 	for _, c := range clocks {
 		if c.Stopped != nil || !slices.Contains(dayClocks, c.Name) {
@@ -58,41 +58,66 @@ func (r *Rules) agenda(i *Incident, clocks []Clock) []Task {
 	return out
 }
 
-// appointments returns the appointment and the wish that the incident's own events have set.
-func (i *Incident) appointments() (out []Task) {
-	if a := i.Appointment; a != nil {
-		out = append(out, Task{Name: TaskAppointment, At: a.At, Until: a.Until})
+// booking is the one appointment of a report, whether a desk has set it or a worker has told it to the reporter: the later counts.
+type booking struct {
+	agreed *Appointed
+	wish   *Wished   // not answered yet
+	told   time.Time // when a worker set it or called it off; zero: a desk did
+}
+
+// bookingOf reads the booking from the history. It does not outlast its round.
+func bookingOf(i *Incident) (b booking) {
+	for k := range i.Log {
+		l := &i.Log[k]
+		if !l.Verdict.Accepted() {
+			continue
+		}
+		switch body := l.Event.Body.(type) {
+		case *Wished:
+			b.wish = body
+		case *Appointed:
+			if b = (booking{}); !body.Off {
+				b.agreed = body
+			}
+		case *Messaged:
+			switch {
+			case body.NoVisit:
+				b = booking{told: l.At}
+			case body.Visit != nil && b.wish != nil && b.wish.At.Equal(*body.Visit):
+				b = booking{agreed: &Appointed{At: b.wish.At, Until: b.wish.Until}, told: l.At}
+			case body.Visit != nil:
+				b = booking{agreed: &Appointed{At: *body.Visit}, told: l.At}
+			}
+		}
+		if i.reopens(l) {
+			b = booking{}
+		}
 	}
-	switch w := i.Wish; {
+	return b
+}
+
+// appointments returns the tasks for the booking of m, which is i or was merged into it. A worker's own appointment is over once
+// somebody has recorded work or written to the reporter after its time.
+func (i *Incident) appointments(m *Incident) (out []Task) {
+	b := bookingOf(m)
+	over := func(l *Line) bool {
+		k := l.Event.Kind
+		return (k == KindFeedback || k == KindStepped || k == KindMessaged) && l.Event.Actor != m.RaisedBy && l.Verdict.Accepted() &&
+			l.At.After(b.agreed.At) && l.At.After(b.told)
+	}
+	switch a := b.agreed; {
+	case a == nil:
+	case b.told.IsZero():
+		out = append(out, Task{Name: TaskAppointment, At: a.At, Until: a.Until})
+	case !i.HasLine(over) && !m.HasLine(over):
+		out = append(out, Task{Name: TaskVisit, At: a.At, Until: a.Until})
+	}
+	switch w := b.wish; {
 	case w == nil:
 	case w.Until != nil && w.Until.Sub(w.At) > 24*time.Hour: // a deadline, such as a court's, is not due on its first day
 		out = append(out, Task{Name: TaskWish, At: *w.Until})
 	default:
 		out = append(out, Task{Name: TaskWish, At: w.At, Until: w.Until})
-	}
-	return out
-}
-
-// visits returns the times of the visits that were announced to the incident's reporters. A visit is over once a worker has
-// recorded work or written to the reporter after its time.
-func (i *Incident) visits() (out []Task) {
-	for _, m := range append([]*Incident{i}, i.MergedIncidents...) {
-		var at *time.Time
-		for _, l := range m.messages() {
-			if b, ok := l.Event.Body.(*Messaged); ok && b.ofWorker() {
-				at = b.Visit
-			}
-		}
-		if at == nil {
-			continue
-		}
-		over := func(l *Line) bool {
-			k := l.Event.Kind
-			return (k == KindFeedback || k == KindStepped || k == KindMessaged) && l.Event.Actor != m.RaisedBy && l.Verdict.Accepted() && l.At.After(*at)
-		}
-		if !i.HasLine(over) && !m.HasLine(over) && !slices.ContainsFunc(out, func(t Task) bool { return t.At.Equal(*at) }) {
-			out = append(out, Task{Name: TaskVisit, At: *at})
-		}
 	}
 	return out
 }
@@ -141,7 +166,7 @@ func (r *Rules) AgendaFor(who Subject, i *Incident) []Task {
 	return slices.DeleteFunc(all, func(t Task) bool {
 		switch t.Name {
 		case TaskWish, TaskAppointment:
-			return !works && !(raised && slices.Contains(i.appointments(), t))
+			return !works && !(raised && slices.Contains(i.appointments(i), t))
 		case TaskVisit:
 			return !works && !r.worksOn(who, i)
 		case TaskDepartment:

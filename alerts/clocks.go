@@ -64,9 +64,11 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 		}
 		out = append(out, c)
 	}
-	if w := i.Wish; w != nil && w.Until != nil && limits.Close > 0 && r.courtRequest(i) { // the court has set the deadline
-		limits.Close = max(limits.Close, w.Until.Sub(t.opened))
-		limits.Feedback = max(limits.Feedback, limits.Close)
+	if end := agreedEnd(r, i); limits.Close > 0 && !end.IsZero() {
+		limits.Close = max(limits.Close, end.Sub(t.opened))
+		if limits.Feedback > 0 {
+			limits.Feedback = max(limits.Feedback, limits.Close)
+		}
 	}
 	add(ClockAnswer, limits.Answer, t.opened, first(t.answered, t.resolved))
 	add(ClockDispatch, limits.Dispatch, t.opened, first(t.dispatched, t.resolved))
@@ -78,7 +80,7 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 	if s := i.dated(); s != nil {
 		add(ClockDue, max(time.Second, s.Due.Sub(s.Ref.At)), s.Ref.At, first(t.steppedAfter(i, s), t.resolved))
 	}
-	if i.Raised.Drill { // it is over when it is closed
+	if i.Raised.Drill || SkipsCheck(i) && t.verified.IsZero() { // it is over when it is closed
 		return out
 	}
 	add(ClockVerify, limits.Verify, t.resolved, t.verified)
@@ -86,6 +88,21 @@ func (r *Rules) Clocks(i *Incident) []Clock {
 		add(ClockFollowUp, limits.FollowUp, t.verified, t.calledAfter)
 	}
 	return out
+}
+
+// agreedEnd returns the time before which no deadline for the work falls: the end of the day that was agreed, or the date that a
+// court has set. No appointment postpones an alarm or a serious incident. Zero: there is none.
+func agreedEnd(r *Rules, i *Incident) (end time.Time) {
+	if w := i.Wish; w != nil && w.Until != nil && r.courtRequest(i) {
+		end = *w.Until
+	}
+	for _, m := range i.withOwnAppointments(i.MergedIncidents) {
+		if a := bookingOf(m).agreed; a != nil && a.At.After(end) && len(i.Waves) == 0 && i.Grade >= Grade3 {
+			year, month, day := cmp.Or(a.Until, &a.At).In(ChinaTime).Date()
+			end = time.Date(year, month, day, 23, 59, 59, 0, ChinaTime)
+		}
+	}
+	return end
 }
 
 // limits returns the shortest limits of the incident and of those merged into it.

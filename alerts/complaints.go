@@ -95,6 +95,30 @@ func (i *Incident) withoutComplaints(lines []ShownLine) []ShownLine {
 	return out
 }
 
+// ShownRedo tells whoever works on a reopened incident why it is open again. It holds no verdict and no reason of a Reopened.
+type ShownRedo struct {
+	After Kind   `json:"after" enum:"verified,judged,reopened" doc:"a failed check, the count of verdicts, or a desk's decision"`
+	Words string `json:"words,omitempty" doc:"what the check found, or the note that the desk wrote next"`
+}
+
+func shownRedo(i *Incident) *ShownRedo {
+	if redone(i) == 0 || i.Status.Closed() {
+		return nil
+	}
+	ref := i.Reopened[len(i.Reopened)-1]
+	switch b := i.Line(ref.Event).Event.Body.(type) {
+	case *Verified:
+		return &ShownRedo{KindVerified, b.Words}
+	case *Judged, *Rated:
+		return &ShownRedo{After: KindJudged}
+	}
+	next := slices.IndexFunc(i.Log, func(l Line) bool { return l.Event.Actor == ref.By && i.after(l.Event.ID, ref.Event) })
+	if note, is := i.Log[max(next, 0)].Event.Body.(*Note); is && i.Log[next].Verdict.Accepted() {
+		return &ShownRedo{KindReopened, note.Words}
+	}
+	return &ShownRedo{After: KindReopened}
+}
+
 // closedAfter reports whether the work had ended after an event; over says whether it had ended before.
 func (i *Incident) closedAfter(event Hash, body Body, over bool) bool {
 	if slices.ContainsFunc(i.Reopened, func(r Ref) bool { return r.Event == event }) {

@@ -66,6 +66,8 @@ func (i *Incident) finishedAt() (time.Time, bool) {
 		return time.Time{}, false
 	}
 	switch i.Status {
+	case StatusResolved:
+		return i.Latest[FieldOutcome].At, SkipsCheck(i)
 	case StatusJudged:
 		return i.Latest[FieldJudgement].At, true
 	case StatusVerified:

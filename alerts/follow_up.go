@@ -83,7 +83,16 @@ func (i *Incident) noCallDue() bool {
 }
 
 // needsCall reports whether the course includes a call. A round has no reporter, but a report merged into it may bring a verdict.
-func (i *Incident) needsCall() bool { return (i.hasReporter() || len(i.Ratings) > 0) && !i.noCallDue() }
+func (i *Incident) needsCall() bool {
+	return (i.hasReporter() && !SkipsCheck(i) || len(i.Ratings) > 0) && !i.noCallDue()
+}
+
+// SkipsCheck reports whether an incident needs neither check nor call: a round, or a delivery, whose department reads the answer
+// itself. That ends with an alarm, a reopening, a merged report or a verdict.
+func SkipsCheck(i *Incident) bool {
+	delivery := i.Raised.Category == "assistance" && len(i.Log) > 0 && slices.Contains(i.Log[0].By.Roles, DepartmentDesk)
+	return (delivery || i.Raised.Source == FromRound) && i.routine() && len(i.MergedIncidents)+len(i.Ratings) == 0
+}
 
 // dueAfterCheck returns the event with which a station waives the call or counts verdicts; nil: none.
 func (i *Incident) dueAfterCheck() Body {

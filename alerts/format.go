@@ -83,6 +83,8 @@ const (
 	// FormatOrders introduced a warning's recording and time of issue, eight hazards, taking villages out of a warning, calls that say
 	// its end, and tries that begin anew within a round.
 	FormatOrders = 16
+	// FormatUnchecked lets rounds and deliveries be archived without a check or call.
+	FormatUnchecked = 16
 
 	// FormatCurrent is the version that this program announces. Versions up to 15 are released, and nothing is added to them.
 	// What is new gets a constant of its own above, with this value. It never waits for FormatCurrent, which moves on.

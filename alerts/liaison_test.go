@@ -18,7 +18,7 @@ func TestADeadlineIsDueOnItsLastDay(t *testing.T) {
 	s := newVillageStory(t)
 	last := s.clock.AddDate(0, 0, 7)
 	s.tell(Accepted, "post", "li", &Wished{At: s.clock, Until: &last})
-	if got := s.now().appointments(); len(got) != 1 || !got[0].At.Equal(last) {
+	if got := s.now().appointments(s.now()); len(got) != 1 || !got[0].At.Equal(last) {
 		t.Errorf("the tasks are %v", got)
 	}
 }

@@ -219,7 +219,9 @@ func (t *times) addMerged(i *Incident) {
 func (i *Incident) withOwnAppointments(merged []*Incident) []*Incident {
 	out := []*Incident{i}
 	for _, m := range merged {
-		if !i.overruled(m, FieldAppointment) && !i.reopenedSince(m) {
+		told := bookingOf(m).told
+		stands := !i.overruled(m, FieldAppointment) || told.After(i.Latest[FieldAppointment].At)
+		if stands && (!i.reopenedSince(m) || len(i.Reopened) > 0 && told.After(i.Reopened[len(i.Reopened)-1].At)) {
 			out = append(out, m)
 		}
 	}

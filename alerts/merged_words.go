@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"cmp"
 	"slices"
 	"time"
 )
@@ -120,12 +121,8 @@ func (r *Rules) addWords(s *Shown, who Subject, viewer PersonID, i *Incident) {
 func (r *Rules) addMergedCourse(c *ShownCourse, i *Incident, merged []*Incident) {
 	c.GuidedAnswers = r.answersWith(i, c.GuidedAnswers, merged)
 	for _, m := range i.withOwnAppointments(merged)[1:] {
-		if c.Appointment == nil {
-			c.Appointment = m.Appointment.shown()
-		}
-		if c.Wish == nil {
-			c.Wish = m.Wish.shown()
-		}
+		b := bookingOf(m)
+		c.Appointment, c.Wish = cmp.Or(c.Appointment, b.agreed.shown()), cmp.Or(c.Wish, b.wish.shown())
 	}
 }
 
@@ -133,11 +130,9 @@ func (r *Rules) addMergedCourse(c *ShownCourse, i *Incident, merged []*Incident)
 // and the appointment that counts for him. Of a sealed or silent incident he learns neither.
 func (r *Rules) ForMergedReporter(i, m *Incident) ([]ShownReferral, *ShownAppointment) {
 	if r.Sealed(i) || i.Raised.Silent {
-		return nil, m.Appointment.shown()
+		return nil, bookingOf(m).agreed.shown()
 	}
 	departments := i.shownReferrals(false, "", nil, r.limits(i).Department)
-	if i.overruled(m, FieldAppointment) {
-		return departments, i.Appointment.shown()
-	}
-	return departments, m.Appointment.shown()
+	counts := i.withOwnAppointments([]*Incident{m}) // m comes last, if its own stands
+	return departments, bookingOf(counts[len(counts)-1]).agreed.shown()
 }

@@ -3,6 +3,7 @@ package alerts
 import (
 	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -85,6 +86,27 @@ func (i *Incident) AwaitsWhoGoes() bool {
 	return i.awaitsWhoGoes() && !i.Status.Closed() && !i.working() && !i.HasLine(func(l *Line) bool {
 		return l.Event.Kind == KindAssigned && l.Event.Actor == "" // refused once: a desk decides
 	})
+}
+
+// OpenOnRound returns what an auxiliary officer sees of other incidents while round is his: the small matters that its village knows
+// of and that are still open, each as its card, with the report for as long as the village reads it.
+func OpenOnRound(r *Rules, t *Territory, who Subject, round *Incident, open iter.Seq[*Incident]) (out []Shown) {
+	village := t.VillageOf(round.Raised.Place)
+	his := round.lastAssignment(who.Person) != nil && round.InHand(who.Person) && who.Within(round.Raised.Place).Has(AuxiliaryPolice)
+	if round.Raised.Source != FromRound || round.Status.Closed() || village == "" || !his {
+		return nil
+	}
+	for i := range open {
+		small := len(i.Waves) == 0 && i.Raised.Source != FromRound && !i.IsProposal() && r.villageKnows(i)
+		if small && !i.Status.Closed() && t.VillageOf(i.Raised.Place) == village {
+			s := r.shownAs(classCard, who, i)
+			if r.offered(i) {
+				s.Mine = &ShownMine{Note: i.Raised.Note}
+			}
+			out = append(out, s)
+		}
+	}
+	return out
 }
 
 func (p *problems) whoGoes(r *Rules, at string, round Round) {

@@ -83,8 +83,8 @@ func TestShippedTables(t *testing.T) {
 // auditors only correct the work of others.
 func TestShippedMoves(t *testing.T) {
 	r := shippedRules(t)
-	notTheDesks := map[Kind]bool{KindSupervised: true, KindFollowedUp: true, KindJudged: true, KindConcluded: true} // for supervisors, follow-up callers and posts
-	atTheDesk := []Kind{KindDeskAsked, KindDeskTaken, KindRosterPlanned}                                            // directory events for dispatchers
+	notTheDesks := map[Kind]bool{KindSupervised: true, KindConcluded: true} // for supervisors and posts
+	atTheDesk := []Kind{KindDeskAsked, KindDeskTaken, KindRosterPlanned}    // directory events for dispatchers
 	for _, kind := range kindsWhere(func(row kindRow) bool { return row.maker != admins && !row.attaches() }) {
 		if kind == KindLed {
 			continue // it ends nothing, and a village that is cut off must be able to lead its own search

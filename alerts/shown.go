@@ -134,7 +134,8 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 }
 
 func (i *Incident) mine(p PersonID, raised bool) *ShownMine {
-	m := ShownMine{Raised: raised, Appointment: i.Appointment.shown(), Wish: i.Wish.shown(), MergedInto: i.MergedInto}
+	b := bookingOf(i)
+	m := ShownMine{Raised: raised, Appointment: b.agreed.shown(), Wish: b.wish.shown(), MergedInto: i.MergedInto}
 	m.Photos, m.Voices = i.mediaBy(p)
 	m.Rated = m.Raised && i.rated(ReporterParty) != nil && !i.MayRateAgain(p, i)
 	if m.Raised {

@@ -130,12 +130,12 @@ func (i *Incident) conversation() ShownConversation {
 		if l.Event.Actor != i.RaisedBy {
 			m.From = &ShownHandler{person: l.Event.Actor}
 		}
-		if n := len(i.Reopened); b.ofWorker() && (n == 0 || !l.At.Before(i.Reopened[n-1].At)) { // a visit does not outlast its round
-			c.Visit = m.Visit
-		}
 		c.Messages, c.Address = append(c.Messages, m), cmp.Or(b.Address, c.Address)
 	}
-	c.AsksAddress = c.Address == "" && (c.Visit != nil || i.atHome())
+	if b := bookingOf(i); b.agreed != nil && !b.told.IsZero() {
+		c.Visit = stamp(&b.agreed.At)
+	}
+	c.AsksAddress = c.Address == "" && (c.Visit != nil && i.GuidedAnswers["where"] != "here" || i.atHome())
 	return c
 }
 

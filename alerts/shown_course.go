@@ -29,6 +29,7 @@ type ShownCourse struct {
 	Ceilings      []ShownCeiling    `json:"ceilings,omitempty" doc:"those of unrated whose verdict was taken back"`
 	Judgement     *ShownJudgement   `json:"judgement,omitempty"`
 	Round         int               `json:"round,omitempty" doc:"how often it was reopened"`
+	Redo          *ShownRedo        `json:"redo,omitempty" doc:"why it is open again"`
 	MergedInto    IncidentID        `json:"merged_into,omitempty"`
 	Clocks        []ShownClock      `json:"clocks,omitempty" doc:"the clocks that have started"`
 
@@ -152,10 +153,11 @@ func (r *Rules) MissingForResolution(i *Incident) []string {
 }
 
 func (r *Rules) course(i *Incident, blind bool) *ShownCourse {
+	b := bookingOf(i)
 	c := &ShownCourse{
-		Level: r.LevelOf(i), InVillage: r.offered(i), GuidedAnswers: i.guidedAnswers(), Evidence: i.Evidence, Claimed: i.Claimed, Wish: i.Wish.shown(),
-		Appointment: i.Appointment.shown(), Calls: i.Calls, Parties: i.Parties, Round: redone(i), MergedInto: i.MergedInto,
-		Handlers: persons(i.Handlers), Checkers: persons(i.Checkers), ForPost: r.forPost(i), MediatorAsked: r.shownMediatorRequest(i),
+		Level: r.LevelOf(i), InVillage: r.offered(i), GuidedAnswers: i.guidedAnswers(), Evidence: i.Evidence, Claimed: i.Claimed, Wish: b.wish.shown(),
+		Appointment: b.agreed.shown(), Calls: i.Calls, Parties: i.Parties, Round: redone(i), MergedInto: i.MergedInto,
+		Handlers: persons(i.Handlers), Checkers: persons(i.Checkers), ForPost: r.forPost(i), MediatorAsked: r.shownMediatorRequest(i), Redo: shownRedo(i),
 	}
 	if !i.Status.Closed() {
 		c.Lacks = r.MissingForResolution(i)

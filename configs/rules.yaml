@@ -687,6 +687,7 @@ categories:
       - {id: about, name: {zh: 协助什么, en: What is to be done}, choices: [{id: deliver, name: {zh: 送达文书, en: Deliver a document}}, {id: find, name: {zh: 寻访人员, en: Find a person}}, {id: lead, name: {zh: 带路指认, en: Show the way}}, {id: other, name: {zh: 其他, en: Other}}]}
     codes:
       - {id: delivered, name: {zh: 已送达, en: Delivered}, needs: [deliver]}
+      - {id: refused, name: {zh: 拒收, en: Refused to take it}, needs: [deliver=refused]}
       - {id: found, name: {zh: 已联系到本人, en: Found the person}, needs: [find=found]}
       - {id: not_found, name: {zh: 查无此人, en: Nobody of that name}, needs: [find=moved|none]}
       - {id: done, name: {zh: 已协助完成, en: Done otherwise}, needs: [did]}
@@ -819,10 +820,10 @@ moves:
   merged: {by: *desk, at: *trusted, from: *unclosed}
   unmerged: {by: *desk, at: *trusted, from: [merged]}
   verified: {by: [dispatcher, township_centre, county_centre, officer, auditor], at: *trusted, from: [resolved]}
-  followed_up: {by: [follow_up_caller, township_centre, county_centre], at: *trusted, from: [verified]}
-  judged: {by: [follow_up_caller, township_centre, county_centre], at: *trusted, from: [followed_up]}
+  followed_up: {by: [follow_up_caller, dispatcher, township_centre, county_centre], at: *trusted, from: [verified]}
+  judged: {by: [follow_up_caller, dispatcher, township_centre, county_centre], at: *trusted, from: [followed_up]}
   reopened: {by: [dispatcher, township_centre, county_centre, auditor], at: *trusted, from: [resolved, void, cancelled, verified, followed_up, judged]}
-  archived: {by: *desk, at: *trusted, from: [judged, void, cancelled, merged, verified, resolved, followed_up]} # merged: after the incident it went into; verified: a round, which has no reporter; resolved, followed_up: a drill
+  archived: {by: *desk, at: *trusted, from: [judged, void, cancelled, merged, verified, resolved, followed_up]} # merged: after the incident it went into; verified: no call is due; resolved: a round or delivery; followed_up: a drill
   # of the county itself
   cell_changed: {by: [admin], at: *trusted}
   station_placed: {by: [admin], at: *trusted}

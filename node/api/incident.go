@@ -13,6 +13,7 @@ type IncidentDetail struct {
 	Receipts     []WaveReceipts       `json:"receipts,omitempty" doc:"for every wave; for those who work the incident, and whoever raised it"`
 	Kept         *Kept                `json:"kept,omitempty" doc:"how your own alert is stored now"`
 	LedTo        []RelatedIncident    `json:"led_to,omitempty" doc:"incidents found while working on this one; for those who work it"`
+	OpenHere     []alerts.Shown       `json:"open_here,omitempty" doc:"for an auxiliary officer on his round: the open small matters of its village"`
 	GoesOn       *MergedStatus        `json:"goes_on,omitempty" doc:"for the reporter: state of the incident that this one was merged into"`
 	Jurisdiction *alerts.Jurisdiction `json:"jurisdiction,omitempty" doc:"who is responsible for the place; for those who work the incident"`
 }

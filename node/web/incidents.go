@@ -173,6 +173,13 @@ func (s *incidentServer) incident(_ context.Context, c *call, in *openIncidentIn
 	if alerts.Full(rules.ClassOf(c.who.Subject, i)) || i.InHand(c.who.Person) {
 		out.Body.LedTo = s.relatedTo(c.who.Subject, i)
 	}
+	out.Body.OpenHere = alerts.OpenOnRound(rules, s.county.Territory(), c.who.Subject, i, func(yield func(*alerts.Incident) bool) {
+		for b := range latestFirst(s.incidents, "", true) {
+			if o, ok := s.incidents.Incident(b.ID); ok && !yield(o) {
+				return
+			}
+		}
+	})
 	if shown.Mine != nil && shown.Mine.Raised {
 		out.Body.GoesOn = s.mergedStatus(c.who.Person, i)
 		if root := mergeTarget(s.incidents, i); root != i { // the reporter sees who is coming to the incident that is worked on

@@ -133,7 +133,7 @@ test('a street lamp is repaired by the power company, and whoever reported it se
   await press(desk, '重办');
   await desk.getByRole('dialog').getByRole('textbox').fill('灯还不亮');
   await desk.getByRole('dialog').getByRole('button', { name: /^确/ }).click();
-  await power.getByText('要重办，等乡镇安排').waitFor();
+  await power.getByText(/要重办，等乡镇安排.*乡镇发回。 灯还不亮/).waitFor();
   assert.equal(await power.getByText('已结束', { exact: true }).count(), 0);
   await shot(power, 'reopened');
   await power.getByRole('button', { name: '返回' }).click();

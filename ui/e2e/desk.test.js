@@ -210,9 +210,18 @@ test('incidents to verify and to call about have lists of their own', { timeout:
   await press(li, '核查');
   await li.getByRole('dialog').getByRole('button', { name: '确定' }).click();
   await detail(li).locator('.state').getByText('已核查').waitFor();
-  assert.equal(await (await button(li, '回访')).count(), 0, 'a dispatcher does not call after it');
-  await detail(li).getByText('下一步是回访，须由经办人以外的回访员 / 乡镇中心 / 县指挥中心办理').waitFor();
-  await shot(li, 'called-by-others');
+  await queue(li).getByRole('button', { name: '等回访 1' }).waitFor();
+  await (await button(li, '回访')).waitFor();
+
+  // Whoever ended it does not call about it.
+  const zhao = await at('/dispatch?person=disp-zhao');
+  await queue(zhao).getByRole('button', { name: /查/ }).last().click();
+  await queue(zhao).getByRole('button', { name: '全部' }).click();
+  await row(zhao, /别的事 · 韩村村/).click();
+  await detail(zhao).getByText(/^下一步是回访，须由经办人以外的/).waitFor();
+  assert.equal(await queue(zhao).getByRole('button', { name: /^等回访/ }).count(), 0);
+  await shot(zhao, 'called-by-others');
+  await zhao.context().close();
 
   const caller = await at('/dispatch?person=caller-bai');
   await queue(caller).getByRole('button', { name: '等回访 1', pressed: true }).waitFor();

@@ -91,12 +91,12 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
 
   let time;
   await touches(zhou, 'Announce a visit', async () => {
-    await button(zhou, '约上门').click();
-    const first = zhou.getByRole('group', { name: '什么时候上门' }).getByRole('button').first();
+    await button(zhou, '约时间').click();
+    const first = zhou.getByRole('group', { name: '约什么时候' }).getByRole('button').first();
     time = await first.textContent();
     await first.click();
   });
-  await headline(ren, `周敏接了，${time}上门`);
+  await ren.getByRole('heading', { name: /^时间已确认：/ }).waitFor();
   await look(ren, 'asks-address');
   await button(zhou, '返回').click();
   if (time.startsWith('今')) await zhou.getByRole('region', { name: '今天要办' }).getByRole('button', { name: /吵架、闹纠纷/ }).waitFor();
@@ -123,7 +123,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   assert.doesNotMatch(await ren.locator('body').innerText(), /东街/);
   await button(ren, '不要打了').click();
   await link.waitFor({ state: 'detached' });
-  await button(zhou, '取消上门').click();
+  await button(zhou, '取消约定').click();
   await ren.getByRole('heading', { name: '周敏接了', exact: true }).waitFor();
 
   // A second report, at the kiosk, is merged. Each reporter keeps a conversation of his own.

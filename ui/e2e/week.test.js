@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { violations } from './axe.js';
-import { detail, press as decide } from './desk.js';
+import { detail, press as decide, select } from './desk.js';
 import { beginReport, matter } from './firstpage.js';
 import { choose } from './front.js';
 import { shot } from './shots.js';
@@ -83,6 +83,34 @@ test('Tuesday: the old man’s bank card goes to his grid worker', long, async (
   await look(old, 'card-done');
 });
 
+test('Tuesday afternoon: she confirms the day that a resident has chosen, and her deadline follows', long, async () => {
+  const lao = await town.resident('xicun');
+  await choose(lao, 'service');
+  await press(lao, '救助补贴', '来站点办');
+  const last = lao.getByRole('list', { name: '哪一天' }).getByRole('button').last();
+  const [day] = (await last.textContent()).match(/\d+月\d+日/);
+  await last.click();
+  await press(lao, '下午');
+  await lao.getByRole('textbox').fill('办低保');
+  await press(lao, '确认预约');
+  await asked(wu, new RegExp(`办低保.*希望 ${day}`)).waitFor();
+  await look(wu, 'wish-listed');
+  await asked(wu, /办低保/).click();
+  await press(wu, '我来办');
+  await button(wu, '就这个时间').waitFor();
+  await look(wu, 'wish');
+  await press(wu, '就这个时间');
+  await wu.getByText(new RegExp(`${day}.*23:59.*还剩`)).waitFor();
+  await look(wu, 'confirmed');
+  await lao.getByRole('heading', { name: new RegExp(`^时间已确认：${day}.*14:00–17:30`) }).waitFor();
+  const receipt = await lao.locator('body').innerText();
+  assert.equal(receipt.split(day).length, 2, receipt);
+  assert.doesNotMatch(receipt, /等工作人员确认|到哪里找您/);
+  await look(lao, 'confirmed-receipt');
+  await back(wu);
+  await matter(wu, new RegExp(`办低保.*约了 ${day}`)).waitFor();
+});
+
 test('Wednesday: a lamp in the second grid is asked of its own worker, and the resident is not satisfied', long, async () => {
   const ren = await town.resident('dongcun');
   await choose(ren, 'public_facility');
@@ -109,6 +137,8 @@ test('Wednesday: a lamp in the second grid is asked of its own worker, and the r
   await matter(ma, /要重办/).waitFor();
   await press(desk, /^派网格员 马兰/);
   await ma.getByRole('alertdialog').getByRole('button', { name: '我去' }).click();
+  await ma.getByText(/这件事要重办.*乡镇发回。 灯还不亮/).waitFor();
+  await look(ma, 'redo');
   await press(ma, '结束');
   await ma.getByRole('dialog').getByRole('textbox').fill('换了线');
   await press(ma, /^已修复/);
@@ -129,13 +159,18 @@ test('Thursday: the post’s auxiliary officer spends his half day in the villag
   await clerk.getByText('西村：陈亮').waitFor();
   await press(clerk, '核对并保存', '保存并生效');
 
+  const here = chen.getByRole('region', { name: '本村还没办完的事' });
   await touches(chen, 'Finish a visit', async () => {
     await matter(chen, /驻村半天.*西村/).first().click();
+    await here.getByText('办低保').waitFor();
+    assert.equal(await here.getByRole('listitem').count(), 1, 'the quarrel with blows is kept from the village');
+    await look(chen, 'round');
     await press(chen, '结束');
     await chen.getByLabel(/必填/).fill('三户老人都好');
     await press(chen, /^已走访/);
     await chen.getByRole('main').getByText('已结束', { exact: true }).waitFor();
   });
+  assert.equal(await here.count(), 0);
 });
 
 test('Friday: the court’s liaison is asked first, and the village does not read his answer', long, async () => {
@@ -159,6 +194,27 @@ test('Friday: the court’s liaison is asked first, and the village does not rea
   await wu.getByText('已结束', { exact: true }).waitFor();
   assert.doesNotMatch(await wu.content(), /县城儿子家|已搬走/);
   await back(wu);
+
+  // The next one is for a village of two grids, and is refused.
+  await back(court);
+  await press(court, '送达文书');
+  await court.getByLabel('送给谁（姓名）').fill('高有福');
+  assert.deepEqual((await court.getByLabel('哪个村').getByRole('option').allTextContents()).sort(), ['', '东村', '西村']);
+  await court.getByLabel('哪个村').selectOption({ label: '东村' });
+  await court.getByLabel('什么文书').fill('判决书');
+  await press(court, '请村里送达', '关闭');
+  await asked(zhou, /高有福/).click();
+  await press(desk, /^未结/);
+  await select(desk, /东村(?!第)/);
+  await detail(desk).getByRole('link', { name: /13900000008/ }).waitFor();
+  await shot(desk, 'court-number');
+  await press(zhou, '我来办', '结束');
+  await zhou.getByRole('dialog').getByRole('textbox').first().fill('本人不肯签收');
+  await look(zhou, 'refused');
+  await press(zhou, /^拒收/);
+  await matter(court, /高有福.*已办完/).click();
+  await court.getByText('拒收').first().waitFor();
+  await button(desk, '等核查 1').waitFor(); // the lamp: neither the round nor the deliveries
 });
 
 test('The month: her ledger, and the township’s report', long, async () => {

@@ -9,7 +9,6 @@
   import { outgoing, type Outgoing } from '../lib/talk/conversation.svelte';
   import { markMessagesRead, messagesOf } from '../lib/talk/messages';
   import { saidEarlier } from '../lib/talk/thread.svelte';
-  import { clock } from '../lib/time/clock.svelte';
   import { letterFacts } from '../words/conversation';
   import { say } from '../words/words.svelte';
   import EarlierButton from './EarlierButton.svelte';
@@ -25,8 +24,7 @@
   const slack = 8;
 
   const reader = new Reader(() => desk, () => i);
-  const minute = $derived(Math.floor(clock.now / 60_000) * 60_000);
-  const all = $derived(messagesOf(desk, i, reader.shown, minute));
+  const all = $derived(messagesOf(desk, i, reader.shown));
   /** Older messages are folded. Those that arrive later push none out of sight. */
   let since = $state(untrack(() => (all.length > atMost ? Date.parse(all[all.length - atMost]?.at ?? '') : 0)));
   const entries = $derived(all.filter((m) => m.provisional || Date.parse(m.at) >= since));
@@ -108,7 +106,7 @@
       <ol>
         {#each entries as entry (entry.event)}<MessageRow {desk} incident={i} {entry} latestOrder={entry.event === lastOf(announced)?.event} />{/each}
         {#each waiting as item (item.id)}
-          <li>{item.body.kind === 'messaged' ? letterFacts(item.body, minute).join(' ') : ''} {item.body.words ?? ''} <SentMark {item} /></li>
+          <li>{item.body.kind === 'messaged' ? letterFacts(item.body).join(' ') : ''} {item.body.words ?? ''} <SentMark {item} /></li>
         {/each}
       </ol>
     </div>

@@ -3,14 +3,12 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import { isClosed } from '../lib/incident/closed';
   import { reporterName } from '../lib/talk/audiences';
-  import { comingVisit, mayMessage, messageIn, outgoing, withOutgoing } from '../lib/talk/conversation.svelte';
-  import { clock } from '../lib/time/clock.svelte';
+  import { mayMessage } from '../lib/talk/conversation.svelte';
   import { say } from '../words/words.svelte';
   import CallLink from './CallLink.svelte';
-  import VisitPicker from './VisitPicker.svelte';
   import Written from './Written.svelte';
 
-  // How to reach the person who made one report: the address, the number, a message, a visit.
+  // How to reach the person who made one report: the address, the number, a message.
   const { desk, incident: i, conversation: c, write }: { desk: Desk; incident: Shown; conversation: Conversation; write: () => void } = $props();
 
   const open = $derived(mayMessage(i) && !isClosed(i));
@@ -18,7 +16,6 @@
   const caller = $derived(i.numbers?.[c.report]);
   /** A phone has the number of the incident's own reporter at the top. */
   const rings = $derived(desk.page !== 'patrol' || c.report !== i.id);
-  const visit = $derived(comingVisit(withOutgoing(c, outgoing(desk.outbox.items, c)), clock.now));
 </script>
 
 {#if open || c.address || (rings && caller?.number)}
@@ -27,11 +24,7 @@
     {:else if open && c.asks_address}<p class="quiet">{say('talk.address.awaited')}</p>{/if}
     {#if rings && caller?.number}<p><CallLink number={caller.number} /> {caller.name ?? ''}</p>
     {:else if open && !caller?.number}<p class="quiet">{say(!c.may_ring ? 'talk.ring.not' : caller?.lost ? 'talk.ring.lost' : 'desk.caller.elsewhere')}</p>{/if}
-    {#if open}
-      <VisitPicker {visit} tell={(body) => void desk.do(i.id, messageIn(i, c, body))}>
-        <button type="button" class="plain" onclick={write}>{say('messages.write', { who })}</button>
-      </VisitPicker>
-    {/if}
+    {#if open}<button type="button" class="plain" onclick={write}>{say('messages.write', { who })}</button>{/if}
   </section>
 {/if}
 
@@ -40,5 +33,8 @@
     margin-top: 8px;
     padding-top: 8px;
     border-top: 1px solid var(--line);
+  }
+  button {
+    padding: 0;
   }
 </style>

@@ -29,10 +29,10 @@ export function visitWords(at: string | Date, now: number): string {
   return (isKey(short) ? say(short) : day + say(`talk.part.${part}`)) + time;
 }
 
-/** What a message says besides its words. The address itself is never part of it. past: its visit no longer stands. */
-export function letterFacts(m: { visit?: string; no_visit?: boolean; gave_address?: boolean; address?: string; may_ring?: boolean }, now: number, past = false): string[] {
+/** What a message says besides its words. The address and the time are never part of it: each has one place. */
+export function letterFacts(m: { visit?: string; no_visit?: boolean; gave_address?: boolean; address?: string; may_ring?: boolean }): string[] {
   return [
-    m.visit ? say(past ? 'talk.visit.past' : 'talk.visit', { time: visitWords(m.visit, now) }) : '',
+    m.visit ? say('talk.visit') : '',
     m.no_visit ? say('talk.visit.off') : '',
     (m.gave_address ?? m.address) ? say('talk.address.given') : '',
     m.may_ring === undefined ? '' : say(m.may_ring ? 'talk.ring.given' : 'talk.ring.withdrawn'),

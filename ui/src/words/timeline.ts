@@ -3,7 +3,7 @@ import type { Category, Coded, Grade, Line, Place } from '../lib/api/api';
 import { dayOf, hourOf } from '../lib/time/times';
 import { letterFacts } from './conversation';
 import { wordedAt } from './former.svelte';
-import { categoryWords, codeWords, codedWords, doneWords, headingWords, partyWords, placeWords, reasonWords, ringWords, travelWords, wayWords } from './phrases';
+import { categoryWords, codeWords, codedWords, doneWords, headingWords, partyWords, placeWords, reasonWords, ringWords, spanWords, travelWords, wayWords } from './phrases';
 import { roleName } from './roles.svelte';
 import { levelReason } from './village';
 import { isKey, say, sayName } from './words.svelte';
@@ -166,7 +166,7 @@ export function lineDetail(line: Line, gridName: (id: string) => string, c?: Cat
   const code = line.kind === 'resolved' ? body['code'] : (line.kind === 'feedback' || line.kind === 'replied') && body['done'];
   const outcome = code ? codeWords(wordedAt(c, line.at), text(code)) : '';
   if (outcome !== parts[0]) parts.unshift(outcome); // an outcome that is reported with one touch has its name as words
-  if (line.kind === 'messaged') parts.unshift(...letterFacts(body, Date.parse(line.at)));
+  if (line.kind === 'messaged') parts.unshift(...letterFacts(body), body['visit'] ? spanWords(text(body['visit']), undefined, Date.parse(line.at)) : '');
   if (line.kind === 'stepped') parts.unshift(...doneWords(c, { step: text(body['step']), result: text(body['result']), at: line.at }));
   if (line.kind === 'cancel_requested' && body['reason'] === 'found') return '';
   if (line.kind === 'cancel_requested' && body['reason'] === 'mistake') return say('kiosk.false');

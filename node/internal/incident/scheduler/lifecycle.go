@@ -97,6 +97,10 @@ func (s *Scheduler) checkLifecycle(i *alerts.Incident, archive bool, now, county
 	if _, agreed := s.peer.AgreedTime(); ok && !agreed && body.Kind() == alerts.KindArchived {
 		return // archiving deletes the caller's number, so it waits like all that is deleted by age
 	}
+	unchecked := i.Status == alerts.StatusResolved && !i.Raised.Drill || i.Status == alerts.StatusVerified && i.RaisedBy != ""
+	if ok && body.Kind() == alerts.KindArchived && unchecked && alerts.SkipsCheck(i) {
+		ok = s.county.Understands(alerts.FormatUnchecked)
+	}
 	if ok && body.Kind() == alerts.KindResolved && s.county.Rules().SettledByAssignee(i) {
 		ok = s.county.Understands(alerts.FormatGrids)
 	}

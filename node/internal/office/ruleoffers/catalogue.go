@@ -1,6 +1,8 @@
 package ruleoffers
 
 import (
+	"slices"
+
 	"hivemesh/alerts"
 )
 
@@ -20,11 +22,24 @@ var catalogue = []offer{
 		id: "raises", title: say("按回答升级：有人受伤、家里人打人，不等调度台", "Answers raise the incident without waiting for the desk"), format: alerts.FormatFacts,
 		lacks: func(r *alerts.Rules) bool { return len(missingRaises(r)) > 0 }, does: raisesDo, write: addRaises,
 	},
-	{
-		id: "hospital", title: say("结束时可以选“已送医院”", "An alarm can end with “Taken to hospital”"),
-		lacks: func(r *alerts.Rules) bool { return len(withoutHospital(r)) > 0 }, write: addHospital,
-		does: always(say("车祸、急病、着火、打架等急事多一个结果“已送医院”。报警人只看到报警已结束，看不到这个结果。",
+	outcome("hospital").offer(say("结束时可以选“已送医院”", "An alarm can end with “Taken to hospital”"),
+		say("车祸、急病、着火、打架等急事多一个结果“已送医院”。报警人只看到报警已结束，看不到这个结果。",
 			"Accidents, illness, fires, fights and other alarms at a scene get the outcome “Taken to hospital”. The reporter reads only that the alarm has ended.")),
+	outcome("refused").offer(say("送达文书可以报“拒收”", "A delivery can end with “Refused to take it”"),
+		say("当事人不肯收时，村里可以照实结束，法院看得到。", "The village can end a delivery that the person refuses, and the court reads so.")),
+	{
+		id: "calls", title: say("调度员也可以回访", "Dispatchers make follow-up calls too"),
+		lacks: func(r *alerts.Rules) bool {
+			return !slices.Contains(r.Moves[alerts.KindFollowedUp].By, alerts.Dispatcher)
+		},
+		write: func(d draft) {
+			for _, k := range []alerts.Kind{alerts.KindFollowedUp, alerts.KindJudged} {
+				if by := d.rules.Moves[k].By; !slices.Contains(by, alerts.Dispatcher) {
+					d.Set(string(alerts.Dispatcher), "moves", string(k), "by", len(by))
+				}
+			}
+		},
+		does: always(say("调度台多一栏“等回访”。自己办的、自己结束的事，仍由别人回访。", "The desk lists what waits for a call. Nobody calls about what he has handled or ended.")),
 	},
 	{
 		id: "service", title: say("开证明、办补贴先找网格员", "Services go to the grid worker first"), format: alerts.FormatVillage,

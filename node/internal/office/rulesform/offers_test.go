@@ -15,7 +15,7 @@ import (
 	"hivemesh/node/internal/office/ruleoffers"
 )
 
-const allOffers = "settle raises hospital service visits proposals review errands broken liaison lamps water"
+const allOffers = "settle raises hospital refused calls service visits proposals review errands broken liaison lamps water"
 
 func released(t *testing.T, commit string, replace ...string) string {
 	t.Helper()
@@ -106,6 +106,11 @@ func TestEarlierRulesTakeEveryOfferAndKeepTheirComments(t *testing.T) {
 				t.Errorf("%s: the outcomes of %s (-shipped +got)\n%s", commit, id, diff)
 			}
 		}
+		for _, k := range []alerts.Kind{alerts.KindFollowedUp, alerts.KindJudged} {
+			if !slices.Contains(r.Moves[k].By, alerts.Dispatcher) {
+				t.Errorf("%s: %s is for %v", commit, k, r.Moves[k].By)
+			}
+		}
 		for k, m := range r.Moves {
 			for _, group := range []alerts.Role{"proposal_group", "review_group", "errand_group"} {
 				if slices.Contains(m.By, group) != slices.Contains(now.Moves[k].By, group) || r.Roles[group] != now.Roles[group] {
@@ -154,10 +159,10 @@ func TestWhatCannotApplyIsNotOffered(t *testing.T) {
 		want       string
 	}{
 		{"a new county", shipped, places.County, "lamps water"},
-		{"an older station", released(t, "ca5fc7b"), older, "settle hospital service proposals review errands broken"},
-		{"no such categories", without.Text, places.County, "raises hospital service visits proposals review errands liaison"},
+		{"an older station", released(t, "ca5fc7b"), older, "settle hospital refused calls service proposals review errands broken"},
+		{"no such categories", without.Text, places.County, "raises hospital refused calls service visits proposals review errands liaison"},
 		{"ids and names in other use", released(t, "ca5fc7b", "  visit:\n", "  errand:\n", "  union: {", "  review_group: {", "zh: 共青团", "zh: 民意参政组",
-			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle raises hospital service visits broken liaison lamps"},
+			"Water company}, as: department_desk", "Water company}, as: volunteer"), places.County, "settle raises hospital refused calls service visits broken liaison lamps"},
 		{"another question", strings.Replace(shipped, "{id: lamp,", "{id: light,", 1), places.County, "water"},
 		{"no answer is to raise", regexp.MustCompile(`raises:\n(      - .*\n)+`).ReplaceAllString(shipped, "raises: []\n"), places.County, "lamps water"},
 		{"all goes elsewhere", fill(t, in("public_facility", "refers.all.to=民政所")...).Text, places.County, ""},

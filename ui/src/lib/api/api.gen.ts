@@ -1682,6 +1682,7 @@ export interface Shown {
    * hidden from handlers until they are counted
    */
   ratings?: ShownRating[];
+  redo?: ShownRedo;
   reopen_asked?: ShownReopenRequest;
   /**
    * the people counted by coming
@@ -2724,6 +2725,16 @@ export interface ShownRating {
   at: string;
   party: string;
   satisfaction: 'satisfied' | 'partly' | 'unsatisfied' | 'no_opinion';
+  words?: string;
+}
+export interface ShownRedo {
+  /**
+   * a failed check, the count of verdicts, or a desk's decision
+   */
+  after: 'verified' | 'judged' | 'reopened';
+  /**
+   * what the check found, or the note that the desk wrote next
+   */
   words?: string;
 }
 export interface ShownReopenRequest {
@@ -5568,6 +5579,10 @@ export interface IncidentDetail {
    */
   offered?: boolean;
   on_scene: number;
+  /**
+   * for an auxiliary officer on his round: the open small matters of its village
+   */
+  open_here?: Shown[];
   outside_number?: string;
   /**
    * parties that may give a verdict besides the reporter
@@ -5602,6 +5617,7 @@ export interface IncidentDetail {
    * for every wave; for those who work the incident, and whoever raised it
    */
   receipts?: WaveReceipts[];
+  redo?: ShownRedo;
   reopen_asked?: ShownReopenRequest;
   /**
    * the people counted by coming

@@ -156,7 +156,7 @@ export type Reads = ReadsResponse;
 export type MemberDetail = PersonResponse;
 export type DeviceInfo = DeviceView;
 /** An incident as this person may see it. Requested alone, it has more fields than in frames and lists. */
-export type Shown = ShownIncident & Partial<Pick<IncidentDetail, 'kept' | 'jurisdiction' | 'goes_on' | 'led_to'>>;
+export type Shown = ShownIncident & Partial<Pick<IncidentDetail, 'kept' | 'jurisdiction' | 'goes_on' | 'led_to' | 'open_here'>>;
 export type StationInfo = StationView;
 export type Similar = SimilarIncident;
 /** Possible duplicates of an incident, and those merged into it. */

@@ -1,7 +1,7 @@
 import type { Action, Conversation, Shown } from '../api/api';
 import type { Item } from '../outbox/item';
 import { device, readJSON, writeJSON } from '../browser/storage';
-import { daysBetween, onDay, plusDays } from '../time/times';
+import { onDay, plusDays } from '../time/times';
 
 // What the reporter of a small matter and whoever has it in hand write to each other.
 
@@ -29,16 +29,17 @@ export function outgoing(items: Item[], c: Conversation): Outgoing[] {
 export function withOutgoing(c: Conversation, waiting: Outgoing[]): Conversation {
   const next = { ...c };
   for (const { body } of waiting.filter((x) => x.state !== 'refused')) {
-    if (body.visit) next.visit = body.visit;
-    if (body.no_visit) delete next.visit;
     if (body.address) next.asks_address = false;
     if (body.may_ring !== undefined) next.may_ring = body.may_ring;
   }
   return next;
 }
 
-/** The announced visit, until its day is over. */
-export const comingVisit = (c: Conversation | undefined, now: number): string | undefined => (c?.visit && daysBetween(now, c.visit) >= 0 ? c.visit : undefined);
+/** The time that was agreed with the reporter. An older station names a worker's only in the conversation. */
+export function agreedTime(i: Shown | undefined): Shown['appointment'] {
+  const at = ownConversation(i)?.visit;
+  return i?.goes_on ? i.goes_on.appointment : (i?.appointment ?? i?.mine?.appointment ?? (at ? { at } : undefined));
+}
 
 /** The hours at which people are usually visited, how many such times are offered, and how far ahead the first is at least, in ms. */
 const [visitHours, offeredTimes, leastNotice] = [[9, 15, 19], 4, 15 * 60_000];

@@ -7,12 +7,11 @@ import { say } from '../../words/words.svelte';
 import type { Conversation, Line, Message, Shown } from '../api/api';
 import type { Desk } from '../desk/desk.svelte';
 import type { Reader } from '../desk/reader.svelte';
-import { isClosed } from '../incident/closed';
 import { photosOf, voicesOf } from '../incident/enclosed';
 import { shortNumber } from '../incident/number';
 import { amongPolice, audiencesOf, reporterAudience, reporterName } from './audiences';
 import { attentionOf, sorted } from './channel.svelte';
-import { comingVisit, markRead, unread } from './conversation.svelte';
+import { markRead, unread } from './conversation.svelte';
 import { markSeen, threadOf, threadSoFar, unseen, type Said } from './thread.svelte';
 
 // All that was said about an incident as one list: its thread, its alarm's channel, and the conversations with its reporters.
@@ -65,14 +64,13 @@ function fromChannel(desk: Desk, m: Message): Entry {
   };
 }
 
-function fromConversation(desk: Desk, i: Shown, c: Conversation, now: number): Entry[] {
-  const visit = isClosed(i) ? undefined : comingVisit(c, now);
+function fromConversation(desk: Desk, i: Shown, c: Conversation): Entry[] {
   return (c.messages ?? []).map((m) => ({
     ...m,
     kind: 'messaged',
     own: false,
     head: m.from ? [handlerWords(m.from), reporterAudience(desk, i, c)] : [reporterName(desk, i, c)],
-    facts: letterFacts(m, now, m.visit !== visit),
+    facts: letterFacts(m),
     words: m.words ?? '',
     photos: listOf(m.photo),
     voices: listOf(m.voice),
@@ -94,11 +92,11 @@ function spokenIn(channel: Message[] | undefined): Message[] {
 }
 
 /** The list as far as a reader has it, the oldest first. A sighting is in both thread and channel, and is listed once. */
-export function messagesOf(desk: Desk, i: Shown, shown: Reader['shown'], now: number): Entry[] {
+export function messagesOf(desk: Desk, i: Shown, shown: Reader['shown']): Entry[] {
   const thread = threadSoFar({ ...shown, responders: i.responders ?? [] }, desk.session.person?.id, desk.county);
   const listed = new Set(thread.map((w) => w.event));
   const channel = spokenIn(i.team ? i.team.channel : pastChannel(desk, shown.timeline)).filter((m) => !listed.has(m.event));
-  const all = [...thread.map((w) => fromThread(desk, i, w)), ...channel.map((m) => fromChannel(desk, m)), ...(i.conversations ?? []).flatMap((c) => fromConversation(desk, i, c, now))];
+  const all = [...thread.map((w) => fromThread(desk, i, w)), ...channel.map((m) => fromChannel(desk, m)), ...(i.conversations ?? []).flatMap((c) => fromConversation(desk, i, c))];
   // What is provisional has the time of its maker's clock.
   return all.sort((a, b) => Number(a.provisional ?? false) - Number(b.provisional ?? false) || Date.parse(a.at) - Date.parse(b.at));
 }

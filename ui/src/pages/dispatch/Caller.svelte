@@ -7,12 +7,15 @@
   // Who made a report, and the number to call back or why there is none.
   const { desk, report: o }: { desk: Desk; report: Shown } = $props();
 
-  const who = $derived(o.caller?.name ?? (o.raised_by && o.source !== 'phone' && o.source !== 'counter' ? desk.county.nameOf(o.raised_by) : ''));
+  /** The desk only takes down a report by telephone or at the counter. */
+  const by = $derived(o.source === 'phone' || o.source === 'counter' ? undefined : o.raised_by);
+  const who = $derived(o.caller?.name ?? (by ? desk.county.nameOf(by) : ''));
+  const number = $derived(o.caller ? o.caller.number : desk.county.person(by)?.phone);
 </script>
 
 {who}
-{#if o.caller?.number}
-  <Dial number={o.caller.number} label="desk.caller.call" />
+{#if number}
+  <Dial {number} label="desk.caller.call" />
 {:else}
   <span class="quiet">{say(o.caller?.lost ? 'lost.caller' : o.caller?.elsewhere ? 'desk.caller.elsewhere' : 'desk.caller.none')}</span>
 {/if}

@@ -6,6 +6,7 @@
   import { fromInput, inputTime } from '../../lib/time/times';
   import { photoPlaceholder } from '../../lib/outbox/item';
   import PhotoInput from '../../parts/PhotoInput.svelte';
+  import { may } from '../../lib/incident/decisions';
   import Dialog from '../../parts/Dialog.svelte';
   import { codedWords } from '../../words/phrases';
   import { chosen, say, sayName, type Key } from '../../words/words.svelte';
@@ -64,6 +65,7 @@
 
   const step = $derived(steps.find((s) => s.id === form.step));
   const dated = $derived((of === 'stepped' && step?.dated) || (of === 'appointed' && !form.off));
+  const tellsWhy = $derived((of === 'verified' && !form.passed) || (of === 'reopened' && may(i, 'note')));
   const lifting = $derived(of === 'supervised' && Boolean(i.supervision));
   const needsWords = $derived(
     ['feedback', 'level_changed', 'returned', 'supervised', 'unmerged', 'reopened', 'affected'].includes(of) || (of === 'verified' && !form.passed) || form.off,
@@ -116,6 +118,7 @@
   function submit(e: SubmitEvent): void {
     e.preventDefault();
     draft.sent(desk.decide(i, action(), photo));
+    if (of === 'reopened' && tellsWhy) void desk.do(i.id, { kind: 'note', words: form.words.trim() }); // the reason itself is kept from handlers
     if (firstRing) void desk.do(i.id, { kind: 'wave', wave: 2, ring: firstRing });
     close();
   }
@@ -178,7 +181,7 @@
       </label>
     {/if}
     <label>
-      {say(of === 'affected' ? 'course.label' : 'course.words')}
+      {say(of === 'affected' ? 'course.label' : tellsWhy ? 'redo.why' : 'course.words')}
       <textarea rows="3" bind:value={form.words} required={needsWords} maxlength={of === 'affected' ? 40 : 1000}></textarea>
     </label>
     {#if of === 'stepped' || of === 'feedback' || of === 'verified'}

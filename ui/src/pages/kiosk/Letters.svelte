@@ -2,7 +2,7 @@
   import { untrack } from 'svelte';
   import type { Conversation } from '../../lib/api/api';
   import { clock, timeOf } from '../../lib/time/clock.svelte';
-  import { comingVisit, markRead, outgoing } from '../../lib/talk/conversation.svelte';
+  import { markRead, outgoing } from '../../lib/talk/conversation.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isListed } from '../../lib/duty/ownactions';
   import { handlerWords, letterFacts } from '../../words/conversation';
@@ -13,7 +13,7 @@
   import Written from '../../parts/Written.svelte';
 
   // The messages between a reporter and those who work on his report, with those that are still on their way or were refused.
-  const { desk, conversation: c, over }: { desk: Desk; conversation: Conversation; /** the work has ended */ over: boolean } = $props();
+  const { desk, conversation: c }: { desk: Desk; conversation: Conversation } = $props();
 
   /** So many of the newest messages are shown without a touch. */
   const newest = 4;
@@ -22,7 +22,6 @@
   let first = $state(untrack(() => Math.max(0, (c.messages?.length ?? 0) - newest)));
   const letters = $derived(c.messages?.slice(first) ?? []);
   const waiting = $derived(outgoing(desk.outbox.items, c).filter((item) => !isListed(item, c.messages?.filter((m) => !m.from) ?? [])));
-  const visit = $derived(over ? undefined : comingVisit(c, clock.now));
 
   $effect(() => {
     const shown = c;
@@ -40,7 +39,7 @@
           <time class="figures" datetime={m.at}>{timeOf(m.at, clock.now).replace(/:\d\d$/, '')}</time>
         </p>
         <div class="said">
-          {#each letterFacts(m, clock.now, m.visit !== visit) as fact (fact)}<strong class:past={m.visit && m.visit !== visit}>{fact}</strong>{/each}
+          {#each letterFacts(m) as fact (fact)}<strong>{fact}</strong>{/each}
           {#if m.words}<p><Written text={m.words} /></p>{/if}
           {#if m.photo}<Photo photos={desk.photos} hash={m.photo} />{/if}
           {#if m.voice}<Voice photos={desk.photos} hash={m.voice} />{/if}
@@ -50,7 +49,7 @@
     {#each waiting as item (item.id)}
       <li class="own">
         <div class="said">
-          {#each letterFacts(item.body, clock.now) as fact (fact)}<strong>{fact}</strong>{/each}
+          {#each letterFacts(item.body) as fact (fact)}<strong>{fact}</strong>{/each}
           {#if item.body.words}<p>{item.body.words}</p>{/if}
           <SentMark {item} />
         </div>
@@ -71,10 +70,6 @@
   }
   .own {
     align-self: flex-end;
-  }
-  .past {
-    color: var(--quiet);
-    font-weight: 400;
   }
   .who {
     font-size: var(--least);

@@ -1,9 +1,10 @@
 import type { Category, Coded, Progress, Referral, Responder, Shown, Status } from '../../lib/api/api';
 import { isAppointment } from '../../lib/county/categories';
-import { comingVisit, ownConversation } from '../../lib/talk/conversation.svelte';
+import { agreedTime } from '../../lib/talk/conversation.svelte';
 import { isClosed } from '../../lib/incident/closed';
 import type { Item } from '../../lib/outbox/item';
-import { deadlineWords, handlerWords, visitWords } from '../../words/conversation';
+import { daysBetween } from '../../lib/time/times';
+import { deadlineWords, handlerWords } from '../../words/conversation';
 import { sayAge, spanWords, whyWords } from '../../words/phrases';
 import { roleName } from '../../words/roles.svelte';
 import { chosen, say } from '../../words/words.svelte';
@@ -117,7 +118,7 @@ function everyday(i: Shown | undefined, category: Category | undefined, now: num
   const [title, ...rest] = courseWords(i, progress, now);
   const untaken = progress?.village ? 'receipt.village' : 'kiosk.coming.office';
   const waits = say(isAppointment(category) && !progress?.village ? 'book.waiting' : title ? 'talk.working' : i?.coming ? 'kiosk.taken' : untaken);
-  const settled = title && (rest.length > 0 || !progress?.with?.length || comingVisit(ownConversation(i), now));
+  const settled = title && (rest.length > 0 || !progress?.with?.length);
   const more = [...rest, settled ? '' : waits, wish ? say('book.wish', { time: wish.words || spanWords(wish.at, wish.until, now) }) : ''];
   return { title: title ?? say('book.receipt'), more: more.filter(Boolean).join(' · ') };
 }
@@ -130,18 +131,13 @@ function endWords(status: Status, outcome: Pick<Coded, 'name'> | undefined): str
 /** Who has a small matter and what happens next, the most telling first; empty: nobody has it yet. */
 function courseWords(i: Shown | undefined, progress: Progress | undefined, now: number): string[] {
   const handlers = [...new Set(progress?.with?.map(handlerWords))];
-  const conversation = ownConversation(i);
-  const visit = comingVisit(conversation, now);
-  const announcer = conversation?.messages?.filter((m) => m.visit).pop()?.from;
-  const visitor = visit && announcer && handlers.find((who) => who === handlerWords(announcer));
-  const others = handlers.filter((who) => who !== visitor);
-  const appointment = (i?.goes_on ?? i?.mine)?.appointment;
+  const agreed = agreedTime(i);
+  const appointment = agreed && daysBetween(now, agreed.at) >= 0 ? agreed : undefined;
   return [
-    visit && say(visitor ? 'talk.taken.visit' : 'talk.visit.agreed', { who: visitor ?? '', time: visitWords(visit, now) }),
     appointment && say('book.appointed', { time: spanWords(appointment.at, appointment.until, now) }),
     appointment?.words,
     ...departmentWords((i?.goes_on ?? i)?.departments?.find((d) => d.leads && !d.past), now),
-    others.length > 0 && say('talk.taken', { who: others.join(say('village.and')) }),
+    handlers.length > 0 && say('talk.taken', { who: handlers.join(say('village.and')) }),
     progress?.mediator_asked && say('talk.mediator'),
     progress?.reopened && say('talk.reopened'),
     progress?.township && say('talk.township'),

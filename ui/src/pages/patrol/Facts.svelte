@@ -38,7 +38,7 @@
 {#if !isClosed(i)}<MySupport {desk} incident={i} />{/if}
 {#if !urgentOnly}
   <SupportCalls {desk} incident={i} />
-  {#if task.redo && !i.claimed}<p class="notice" role="status">{say(`redo.${task.redo}`)}</p>{/if}
+  {#if task.redo && !i.claimed}<p class="notice" role="status">{say(`redo.${task.redo}`)}{#if i.redo}<br />{say(`redo.${i.redo.after}`)} <strong><Written text={i.redo.words} /></strong>{/if}</p>{/if}
   {#if task.over}
     <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
     {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
@@ -59,7 +59,7 @@
   {#if !task.over}<News incident={i} />{/if}
   {#if lost && !task.over}<OwnPosition own={desk.own} />{/if}
   <RedButtonLink {desk} incident={i} show={select} />
-  {#if visits}<OpenHere {desk} incident={i} {select} />{/if}
+  {#if visits && !task.over}{#key i.id}<OpenHere {desk} incident={i} {select} />{/key}{/if}
 {/if}
 
 <style>

@@ -4,6 +4,7 @@
   import type { Shown, WarningView } from '../../lib/api/api';
   import { delivers, isOfDepartment } from '../../lib/county/delivery';
   import type { Desk } from '../../lib/desk/desk.svelte';
+  import { agreedTime } from '../../lib/talk/conversation.svelte';
   import type { Due } from '../../lib/desk/due.svelte';
   import { isUndoable } from '../../lib/desk/undo';
   import { isClosed } from '../../lib/incident/closed';
@@ -50,7 +51,7 @@
   /** Checking the work and ringing the reporter are not for whoever did the work. */
   const tasks = $derived(due.list.filter((t) => t.task !== 'verify' && t.task !== 'follow_up'));
   const ended = $derived(tasks.filter((t, k) => tasks.findIndex((o) => o.incident === t.incident) === k && !listed.some((i) => i.id === t.incident)));
-  const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.mine?.step ?? ''}${i.steps?.length ?? 0}${i.conversations?.map((c) => c.visit).join() ?? ''}`).join());
+  const seen = $derived([...desk.county.incidents.values()].map((i) => `${i.id}${i.status}${i.mine?.step ?? ''}${i.steps?.length ?? 0}${agreedTime(i)?.at ?? ''}`).join());
 
   $effect(() => {
     void seen;

@@ -10,6 +10,7 @@
   import { cardWords } from '../../words/cards.svelte';
   import { reporterWords, spanWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
+  import Appointment from './Appointment.svelte';
   import AskedWork from './AskedWork.svelte';
   import { hasAgreement } from './closing.svelte';
   import { lengthWords } from './rows';
@@ -26,7 +27,6 @@
 
   const { desk, incident: i, category } = $derived(task);
   const note = $derived(i.mine?.note ?? i.note);
-  const appointment = $derived(i.appointment ?? i.mine?.appointment);
   /** A department has a deadline of its own. */
   const running = $derived(isClosed(i) || task.referred ? [] : (i.clocks ?? []).filter((c) => !c.stopped && (c.name === 'due' || c.name === 'close')));
   const due = $derived(Math.min(...running.map((c) => Date.parse(c.began) + c.limit * 1000)));
@@ -46,7 +46,7 @@
     {:else if running.length && left !== undefined}
       <p class:due={left < soon}>{say(left < 0 ? 'sheet.overdue' : 'sheet.due', { time: spanWords(new Date(due).toISOString(), undefined, clock.now), left: lengthWords(Math.abs(left)) })}</p>
     {/if}
-    {#if appointment}<p><strong>{say('book.appointed', { time: spanWords(appointment.at, appointment.until, clock.now) })}</strong> <Written text={appointment.words} /></p>{/if}
+    <Appointment {task} />
     {#if isLiaisonFor(i, desk.session.person)}<p class="quiet">{say('deliver.private')}</p>{/if}
     <TimerLink {task} />
   </div>

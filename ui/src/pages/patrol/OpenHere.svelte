@@ -4,6 +4,9 @@
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { realFirst } from '../../lib/incident/drills';
   import { clock } from '../../lib/time/clock.svelte';
+  import { whereWords } from '../../lib/desk/where';
+  import Written from '../../parts/Written.svelte';
+  import { cardWords } from '../../words/cards.svelte';
   import { say } from '../../words/words.svelte';
   import IncidentRow from './IncidentRow.svelte';
   import { standingOf } from './rows';
@@ -18,15 +21,25 @@
   const others = $derived(
     [...desk.county.incidents.values()].filter((o) => o.id !== i.id && isHere(o) && !isClosed(o)).sort((a, b) => realFirst(a, b) || a.grade - b.grade),
   );
+
+  /** What an auxiliary officer reads only during his round. No frame carries it, so it is asked for every minute. */
+  let lent = $state.raw<Shown[]>([]);
+  const asked = $derived(`${i.id} ${desk.feed.state} ${Math.floor(clock.now / 60_000)}`);
+  const listed = $derived(lent.filter((o) => !others.some((known) => known.id === o.id)));
+  $effect(() => {
+    void desk.client.get<Shown>(`/v1/incidents/${asked.split(' ')[0]}`).then((round) => (lent = round.open_here ?? []), () => undefined);
+  });
 </script>
 
 <section aria-label={say('visit.open')}>
   <h2>{say('visit.open')}</h2>
-  <ul class:card={others.length}>
+  <ul class:card={others.length + listed.length}>
     {#each others as o (o.id)}
       {@const standing = standingOf(o, desk.county.category(o.category), desk.session.person, undefined, clock.now)}
       <IncidentRow {desk} of={o} incident={o} task={undefined} {standing} select={() => select(o.id)} />
-    {:else}<li class="quiet">{say('visit.none')}</li>{/each}
+    {/each}
+    {#each listed as o (o.id)}<li class="lent"><b><Written text={o.mine?.note ?? cardWords(o.card.what)} /></b> <span class="quiet">{whereWords(desk, o.place)}</span></li>{/each}
+    {#if !others.length && !listed.length}<li class="quiet">{say('visit.none')}</li>{/if}
   </ul>
 </section>
 
@@ -34,5 +47,8 @@
   h2 {
     margin-bottom: 6px;
     font-size: 17px;
+  }
+  .lent {
+    padding: 10px 16px;
   }
 </style>

@@ -1,7 +1,7 @@
 <script lang="ts" module>
   import { isDone } from '../../lib/incident/requiredsteps';
   import { clock } from '../../lib/time/clock.svelte';
-  import { outgoing, withOutgoing } from '../../lib/talk/conversation.svelte';
+  import { agreedTime } from '../../lib/talk/conversation.svelte';
   import { lackingEvidence, stepsFor, wayTo, type Way } from '../../lib/incident/outcomes';
   import { openReferrals } from '../../lib/incident/village';
   import { visitWords } from '../../words/conversation';
@@ -50,8 +50,7 @@
 
   const { desk, incident, category } = $derived(task);
   const i = $derived(withUnsent(desk, incident));
-  /** An announced visit that is still ahead. */
-  const visit = $derived(i.conversations?.map((c) => withOutgoing(c, outgoing(desk.outbox.items, c)).visit).find((at) => at && Date.parse(at) > clock.now));
+  const agreedAt = $derived(agreedTime(i)?.at ?? '');
   const referrals = $derived(i.offered ? [] : openReferrals(i));
   const closes = $derived(closesUponAnswer(desk, i));
   const proposed = $derived(proposedOutcome(task));
@@ -84,7 +83,7 @@
   {#if way?.barred && mayAskMediator(desk, i)}
     <button type="button" class="act big" onclick={() => void desk.do(i.id, { kind: 'mediator_asked' })}>{say('work.mediator')}</button>
   {:else if ready}
-    {#if visit}<p class="quiet">{say('work.ends.visit', { time: visitWords(visit, clock.now) })}</p>{/if}
+    {#if Date.parse(agreedAt) > clock.now}<p class="quiet">{say('work.ends.visit', { time: visitWords(agreedAt, clock.now) })}</p>{/if}
     <button type="button" class="act big" onclick={settle}>{closes ? say('work.close', { outcome }) : say('work.agreed')} <small>{alongWords(ready.way, category)}</small></button>
   {:else if task.works}
     {@const [sheet, name] = reportOf(task)}

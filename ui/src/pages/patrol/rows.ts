@@ -7,6 +7,7 @@ import { isClosed } from '../../lib/incident/closed';
 import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
 import { departmentNews, isAskedOf, openReferrals } from '../../lib/incident/village';
 import { dayOf, daysBetween, hourOf } from '../../lib/time/times';
+import { spanWords } from '../../words/phrases';
 import { askedWords } from '../../words/village';
 import { say, sayName } from '../../words/words.svelte';
 
@@ -36,11 +37,14 @@ export function standingOfTask(task: Pick<DueView, 'task' | 'at' | 'until'>, now
   const group = days > 0 ? 'later' : 'today';
   if (left < 0) return { group, words: say('phone.due.over', { time: lengthWords(-left) }), presses: true };
   if (task.task === 'appointment' || task.task === 'visit' || task.task === 'wish') {
-    const time = days > 1 ? say('phone.due.days', { n: days }) : `${days ? say('book.tomorrow') : ''} ${hourOf(task.at)}`.trim();
+    const time = days > 1 ? spanWords(task.at, undefined, now) : `${days ? say('book.tomorrow') : ''} ${hourOf(task.at)}`.trim();
     return { group, words: say(task.task === 'wish' ? 'phone.due.wish' : 'phone.due.agreed', { time }) };
   }
   return { group, words: say('phone.due.left', { time: lengthWords(left) }), presses: !days };
 }
+
+/** The time that the reporter asks for and that waits for an answer. A court's wish is a deadline, which spans days. */
+export const wishOf = (i: Shown): Shown['wish'] => (i.wish && !isClosed(i) && !daysBetween(i.wish.at, i.wish.until ?? i.wish.at) ? i.wish : undefined);
 
 const isAlarm = (i: Shown, category: Category | undefined): boolean => i.alarm.open || (Boolean(category?.alarm) && !referredToMe(i));
 
@@ -63,6 +67,8 @@ function standingOfOwn(i: Shown, who: Person | undefined, task: DueView | undefi
   if (news) return { group: 'today', words: say(`phone.department.${news}`), presses: true };
   if (i.claimed) return { group: 'waiting', words: say('deliver.reported') };
   if (openReferrals(i).some((d) => d.step !== 'answered')) return { group: 'waiting', words: say('phone.department.has') };
+  const wish = wishOf(i);
+  if (wish) return { ...standingOfTask({ task: 'wish', ...wish }, now), group: 'today', presses: true };
   const dated = task && standingOfTask(task, now);
   if (dated?.group === 'today') return dated;
   if (part.assigned || part.step !== 'accepted') return { group: 'today', words: ownWords(i, who), presses: !part.step };
@@ -85,7 +91,9 @@ export function standingOf(i: Shown, category: Category | undefined, who: Person
     const dated: Standing = referred.due ? standingOfTask({ task: 'department', at: referred.due }, now) : { group: 'today', words: age };
     return referred.step ? dated : { ...dated, group: 'untaken' };
   }
-  if (isAskedOf(i, who, now)) return { group: 'untaken', words: i.mediator_asked ? say('phone.mediate') : i.mine?.street ? say('streets.yours') : age };
+  const wish = wishOf(i);
+  const asked = wish ? standingOfTask({ task: 'wish', ...wish }, now).words : i.mine?.street ? say('streets.yours') : age;
+  if (isAskedOf(i, who, now)) return { group: 'untaken', words: i.mediator_asked ? say('phone.mediate') : asked };
   if (isCommitted(participationOf(i, who?.id)) && !isOver(i, who?.id)) return standingOfOwn(i, who, task, now);
   if (i.offered) return { group: 'village', words: i.coming || i.claimed ? say('village.taken') : askedWords(i, now) || age };
   return { group: 'others', words: ownWords(i, who) || age };

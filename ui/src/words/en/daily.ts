@@ -57,7 +57,7 @@ export const daily = {
   'book.pin.none': 'This report has no PIN, so only its progress shows here. To say more, ring the police post.',
   'book.keep': 'Keep the number: with it you look this up at this station.',
   'book.waiting': 'A time will be arranged: look it up by the number',
-  'book.appointed': 'Agreed: {time}',
+  'book.appointed': 'Time confirmed: {time}',
   'book.wish': 'You wish for {time}; it waits for an answer',
   'book.thanks': 'Thank you: your word is sent',
   'book.over': 'It is done; thank you for your patience',

@@ -118,7 +118,6 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.due.left': '{time} left',
   'phone.due.agreed': 'Agreed: {time}',
   'phone.due.wish': 'Wish: {time}',
-  'phone.due.days': 'in {n} days',
   'phone.department.has': 'With a department',
   'phone.department.answered': 'Answered',
   'phone.department.returned': 'Handed back',

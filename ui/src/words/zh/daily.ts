@@ -57,7 +57,7 @@ export const daily = {
   'book.pin.none': '这件事没有查询码，这里只能看进度。有话要说，请打电话给派出所。',
   'book.keep': '请记下编号：凭它在本站查进度。',
   'book.waiting': '工作人员会安排时间，请凭编号来查',
-  'book.appointed': '约定时间：{time}',
+  'book.appointed': '时间已确认：{time}',
   'book.wish': '您希望：{time}，等工作人员确认',
   'book.thanks': '谢谢，您的评价已发送',
   'book.over': '办完了，感谢您的耐心',

@@ -117,7 +117,6 @@ export const zhPhone = {
   'phone.due.left': '还剩 {time}',
   'phone.due.agreed': '约了 {time}',
   'phone.due.wish': '希望 {time}',
-  'phone.due.days': '{n} 天后',
   'phone.department.has': '部门在办',
   'phone.department.answered': '部门已答复',
   'phone.department.returned': '部门退回了',
