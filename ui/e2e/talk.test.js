@@ -170,7 +170,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
   await headline(ren, '办完了：调解成功');
   await ren.getByRole('alert').getByText('还有一件事').waitFor();
   await zhou.getByRole('alert').getByText('明天再说').waitFor();
-  await ren.getByText(/^当时约的是.*上门$/).waitFor();
+  await ren.getByText('约了时间').waitFor();
   await ren.getByLabel(/^还想说一句/).fill('办得快');
   await look(ren, 'verdict');
   await touches(ren, 'Give a verdict', () => button(ren, '满意').click());

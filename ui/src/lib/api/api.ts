@@ -61,7 +61,7 @@ export type { Cost, ShownConversation as Conversation, ShownHandler as Handler, 
 
 export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
 
-export type { Conclusion, Division } from './api.gen';
+export type { Conclusion, Division, NamedArea } from './api.gen';
 
 export type { ShownCheckIn } from './api.gen';
 

@@ -404,7 +404,7 @@ export class County {
   }
 
   /** A grid's name; its id if the territory does not have it. Bound, so that it can be passed to placeWords. */
-  readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
+  readonly gridName = (id: string): string => this.#gridNames[id] ?? this.grids.named?.find((a) => a.id === id)?.name.zh ?? id;
 
   stationName(id: string): string {
     return stationName(this.homes, id);

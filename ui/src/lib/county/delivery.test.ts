@@ -1,10 +1,15 @@
 import { expect, it } from 'vitest';
-import type { Grids, StationInfo } from '../api/api';
+import type { Grids, NamedArea } from '../api/api';
 import { destinations } from './delivery';
 
-it('a document can be sent to a village without borders', () => {
-  const [east, west] = [{ lon: 116.5, lat: 39.3 }, { lon: 116.4, lat: 39.3 }];
-  const territory = { grids: [{ id: 'one', name: '第一网格', village: '东村', township: '韩村镇', place: east }] } as Grids;
-  const homes = [{ name: '东村', kind: 'village', place: east }, { name: '西村', kind: 'village', place: west }, { name: '派出所', kind: 'police_post', place: west }] as StationInfo[];
-  expect(destinations(homes, territory).map((d) => [d.name, d.place])).toEqual([['东村第一网格', { grid: 'one' }], ['西村', west]]);
+it('a document is sent to a village, also to one without a border or position', () => {
+  const territory = { grids: [{ id: 'one', name: '第一网格', village: '东村', township: '韩村镇' }] } as Grids;
+  const tree: NamedArea[] = [
+    { id: 't', name: '韩村镇', kind: 'township' },
+    { id: 'east', name: '东村', kind: 'village', parent: 't', border: true },
+    { id: 'one', name: '第一网格', kind: 'grid', parent: 'east', border: true },
+    { id: 'v:west', name: '西村', kind: 'village', parent: 't' },
+  ];
+  expect(destinations(tree, territory)).toEqual([{ id: 'east', name: '东村', township: '韩村镇' }, { id: 'v:west', name: '西村', township: '韩村镇' }]);
+  expect(destinations([], territory)).toEqual([{ id: 'one', name: '东村第一网格', township: '韩村镇' }]);
 });

@@ -1,6 +1,5 @@
-import type { Category, Grids, Person, Place, Shown, StationInfo } from '../api/api';
+import type { Category, Grids, NamedArea, Person, Shown } from '../api/api';
 import { withVillage } from '../geo/gridat';
-import { unmapped } from '../geo/unmapped';
 import { isClosed } from '../incident/closed';
 import { openReferrals } from '../incident/village';
 import { has } from '../session/session.svelte';
@@ -29,9 +28,9 @@ export function progressOf(i: Shown): 'dropped' | 'merged' | 'over' | 'reported'
 export const delivers = (categories: readonly Category[]): boolean =>
   categories.some((c) => c.id === delivery.category && c.asks?.some((q) => q.id === 'about' && q.choices?.some((x) => x.id === delivery.answers.about)));
 
-/** Where a document can be sent: every grid, and every listed village that the territory does not have. */
-export function destinations(homes: StationInfo[], territory: Grids): { key: string; name: string; township: string; place: Place }[] {
-  const grids = territory.grids.map(({ id, name, village = '', township }) => ({ key: id, name: withVillage({ name, village }), township, place: { grid: id } }));
-  const listed = unmapped(homes.filter((s) => s.kind === 'village'), territory);
-  return [...grids, ...listed.map(({ name, township, place }) => ({ key: JSON.stringify([name, place]), name, township, place }))];
+/** Where a document can be sent: every village of the tree, or the grids while the tree is not known, as at an older station. */
+export function destinations(tree: NamedArea[], { grids }: Grids): { id: string; name: string; township: string }[] {
+  if (!tree.length) return grids.map((g) => ({ id: g.id, name: withVillage(g), township: g.township }));
+  const townships = new Map(tree.filter((a) => a.kind === 'township').map((a) => [a.id, a.name]));
+  return tree.filter((a) => a.kind === 'village').map(({ id, name, parent = '' }) => ({ id, name, township: townships.get(parent) ?? '' }));
 }

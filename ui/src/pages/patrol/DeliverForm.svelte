@@ -1,4 +1,7 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
+  import type { NamedArea } from '../../lib/api/api';
+  import { device, readJSON, writeJSON } from '../../lib/browser/storage';
   import { clock } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -19,7 +22,12 @@
   const v = draft.value;
   let sent = $state<Item>();
   const raised = $derived(desk.county.incidents.get(sent?.incident ?? ''));
-  const places = $derived(destinations(desk.county.homes, desk.county.grids));
+  /** It stays on the device, for a form that is filled in without a link. */
+  const treeKey = 'hive.areas';
+  let tree = $state.raw(readJSON<NamedArea[]>(device, treeKey, []));
+  const places = $derived(destinations(tree, desk.county.grids));
+
+  onMount(() => void desk.client.get<{ areas: NamedArea[] }>('/v1/areas').then(({ areas }) => writeJSON(device, treeKey, (tree = areas)), () => undefined));
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();
@@ -27,7 +35,7 @@
     const item = desk.raise({
       ...delivery,
       source: 'patrol',
-      place: { ...places.find((p) => p.key === v.grid)?.place, ...(v.where.trim() ? { words: v.where.trim() } : {}) },
+      place: { grid: v.grid, ...(v.where.trim() ? { words: v.where.trim() } : {}) },
       note: say('deliver.note', { who: v.who.trim(), what: v.what.trim(), until: v.until }),
       wished: { at: new Date(clock.now).toISOString(), until: end.toISOString() },
     });
@@ -51,7 +59,7 @@
           <option value=""></option>
           {#each new Set(places.map((p) => p.township)) as township (township)}
             <optgroup label={township}>
-              {#each places.filter((p) => p.township === township) as p (p.key)}<option value={p.key}>{p.name}</option>{/each}
+              {#each places.filter((p) => p.township === township) as p (p.id)}<option value={p.id}>{p.name}</option>{/each}
             </optgroup>
           {/each}
         </select>

@@ -3,6 +3,7 @@
   import { isClosed } from '../../lib/incident/closed';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { realFirst } from '../../lib/incident/drills';
+  import { has } from '../../lib/session/session.svelte';
   import { clock } from '../../lib/time/clock.svelte';
   import { whereWords } from '../../lib/desk/where';
   import Written from '../../parts/Written.svelte';
@@ -17,17 +18,19 @@
   /** A round of a whole village has no grid, and the village's name as its words. */
   const village = $derived(desk.county.grids.grids.find((g) => g.id === i.place.grid)?.village ?? i.place.words);
   const grids = $derived([i.place.grid, ...desk.county.grids.grids.filter((g) => village && g.village === village).map((g) => g.id)]);
-  const isHere = ({ place }: Shown): boolean => (place.grid ? grids.includes(place.grid) : Boolean(village && place.words?.startsWith(village)));
+  const isHere = ({ place }: Shown): boolean => (place.grid ? grids.includes(place.grid) || desk.county.gridName(place.grid) === village : Boolean(village && place.words?.startsWith(village)));
   const others = $derived(
     [...desk.county.incidents.values()].filter((o) => o.id !== i.id && isHere(o) && !isClosed(o)).sort((a, b) => realFirst(a, b) || a.grade - b.grade),
   );
 
   /** What an auxiliary officer reads only during his round. No frame carries it, so it is asked for every minute. */
   let lent = $state.raw<Shown[]>([]);
-  const asked = $derived(`${i.id} ${desk.feed.state} ${Math.floor(clock.now / 60_000)}`);
   const listed = $derived(lent.filter((o) => !others.some((known) => known.id === o.id)));
+  const round = $derived(i.source === 'round' && has(desk.session.person, ['auxiliary_police']) ? i.id : '');
+  const minute = $derived(Math.floor(clock.now / 60_000));
   $effect(() => {
-    void desk.client.get<Shown>(`/v1/incidents/${asked.split(' ')[0]}`).then((round) => (lent = round.open_here ?? []), () => undefined);
+    void [minute, desk.feed.state];
+    if (round) void desk.client.get<Shown>(`/v1/incidents/${round}`).then((his) => (lent = his.open_here ?? []), () => undefined);
   });
 </script>
 
