@@ -61,12 +61,12 @@ export type { Cost, ShownConversation as Conversation, ShownHandler as Handler, 
 
 export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
 
-export type { Conclusion, Division, NamedArea } from './api.gen';
+export type { Conclusion, Division } from './api.gen';
 
 export type { ShownCheckIn } from './api.gen';
 
 export type { Review, ReviewsResponse } from './api.gen';
-export type { Ledger } from './api.gen';
+export type { Ledger, NamedArea } from './api.gen';
 export type { DutyVillage, WarningAnswer, WarningAnswerRequest, WarningConflict, WarningDoor, WarningDraft, WarningDuty, WarningForecast, WarningList, WarningMiss, WarningNumbers } from './api.gen';
 export type { WarningNumbersRequest, WarningPerson, WarningReply, WarningReplyStep, WarningRoll, WarningRow, WarningStep, WarningTally, WarningTerms, WarningTotal, WarningView, WarningVillage } from './api.gen';
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';

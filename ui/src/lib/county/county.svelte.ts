@@ -91,7 +91,7 @@ export class County {
   skills = $state<Coded[]>([]);
   moves = $state.raw<Move[]>([]);
   grids = $state<Grids>({ version: 0, grids: [], landmarks: [], outlines: [], note: '' });
-  readonly #gridNames = $derived(Object.fromEntries(this.grids.grids.map((g) => [g.id, withVillage(g)])));
+  readonly #gridNames = $derived(Object.fromEntries([...this.grids.grids.map((g) => [g.id, withVillage(g)]), ...(this.grids.named ?? []).map((g) => [g.id, g.name.zh])]) as Record<string, string>);
   /** Whether rules and stations are there: then the page's first view waits for nothing more. */
   readonly known = $derived(this.categories.length > 0 && this.stations.length > 0);
   readonly people = new People();
@@ -404,7 +404,7 @@ export class County {
   }
 
   /** A grid's name; its id if the territory does not have it. Bound, so that it can be passed to placeWords. */
-  readonly gridName = (id: string): string => this.#gridNames[id] ?? this.grids.named?.find((a) => a.id === id)?.name.zh ?? id;
+  readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
 
   stationName(id: string): string {
     return stationName(this.homes, id);
