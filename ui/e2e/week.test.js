@@ -206,7 +206,7 @@ test('Friday: the court’s liaison is asked first, and the village does not rea
   await asked(zhou, /高有福/).click();
   await press(desk, /^未结/);
   await select(desk, /东村(?!第)/);
-  await detail(desk).getByRole('link', { name: /13900000008/ }).waitFor();
+  await detail(desk).getByRole('link', { name: /139 0000 0008/ }).waitFor();
   await shot(desk, 'court-number');
   await press(zhou, '我来办', '结束');
   await zhou.getByRole('dialog').getByRole('textbox').first().fill('本人不肯签收');

@@ -117,8 +117,9 @@
 
   function submit(e: SubmitEvent): void {
     e.preventDefault();
+    const words = form.words.trim();
     draft.sent(desk.decide(i, action(), photo));
-    if (of === 'reopened' && tellsWhy) void desk.do(i.id, { kind: 'note', words: form.words.trim() }); // the reason itself is kept from handlers
+    if (of === 'reopened' && tellsWhy) void desk.do(i.id, { kind: 'note', words }); // the reason itself is kept from handlers
     if (firstRing) void desk.do(i.id, { kind: 'wave', wave: 2, ring: firstRing });
     close();
   }

@@ -26,7 +26,7 @@
   /** What an auxiliary officer reads only during his round. No frame carries it, so it is asked for every minute. */
   let lent = $state.raw<Shown[]>([]);
   const listed = $derived(lent.filter((o) => !others.some((known) => known.id === o.id)));
-  const round = $derived(i.source === 'round' && has(desk.session.person, ['auxiliary_police']) ? i.id : '');
+  const round = $derived(has(desk.session.person, ['auxiliary_police']) ? i.id : '');
   const minute = $derived(Math.floor(clock.now / 60_000));
   $effect(() => {
     void [minute, desk.feed.state];
