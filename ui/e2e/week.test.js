@@ -214,7 +214,8 @@ test('Friday: the court’s liaison is asked first, and the village does not rea
   await press(zhou, /^拒收/);
   await matter(court, /高有福.*已办完/).click();
   await court.getByText('拒收').first().waitFor();
-  await button(desk, '等核查 1').waitFor(); // the lamp: neither the round nor the deliveries
+  await detail(desk).getByText('已结束', { exact: true }).waitFor();
+  assert.equal(await button(desk, /^等(核查|回访)/).count(), 0, 'neither the round nor the deliveries wait');
 });
 
 test('The month: her ledger, and the township’s report', long, async () => {

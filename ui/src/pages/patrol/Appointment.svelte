@@ -62,6 +62,7 @@
     display: flex;
     flex-wrap: wrap;
     gap: 0 20px;
+    margin-top: 4px;
   }
   .plain {
     padding: 0;
