@@ -37,6 +37,7 @@ type SilenceMap struct {
 	Alarm    bool               `json:"alarm" doc:"false: the category has no alarm, and calls nobody"`
 	Spots    []SilentSpot       `json:"spots"`
 	Mute     []alerts.StationID `json:"mute" doc:"stations that did not report who is connected"`
+	Unplaced []string           `json:"unplaced,omitempty" doc:"township and name of each village without a position: alarms cannot find its people"`
 }
 
 // silenceServer shows where an alert would reach nobody.
@@ -99,10 +100,16 @@ func (s *silenceServer) silence(ctx context.Context, c *call, in *silenceInput) 
 	return s.silenceFor(c.who.Subject, b), nil
 }
 
-// silenceFor leaves the places in the areas of who.
+// silenceFor leaves the places in the areas of who, and adds his villages that have none.
 func (s *silenceServer) silenceFor(who alerts.Subject, b SilenceMap) *silenceOutput {
 	o := s.views.OutlookOf(who)
 	b.Spots = slices.DeleteFunc(slices.Clone(b.Spots), func(x SilentSpot) bool { return alerts.MayReadSilence(o.Near(x.Place)) != nil })
+	t := s.county.Territory()
+	for _, v := range t.Villages() {
+		if v.Centre == nil && alerts.MayReadSilence(who.In(v.ID)) == nil {
+			b.Unplaced = append(b.Unplaced, t.TownshipOf(v)+v.Name)
+		}
+	}
 	return &silenceOutput{Body: b}
 }
 
@@ -136,34 +143,31 @@ func awaitPresence(ctx context.Context, members Members, responders Responders) 
 
 func (s *silenceServer) silenceOf(id string, cat alerts.Category) SilenceMap {
 	b := SilenceMap{Category: id, Alarm: len(cat.Rings) > 0, Spots: []SilentSpot{}, Mute: []alerts.StationID{}}
-	var spots []alerts.Spot
 	territory := s.county.Territory()
-	for _, g := range territory.Grids() {
-		if g.Centre != nil {
-			spots = append(spots, alerts.Spot{Name: g.Name, Kind: "grid", At: *g.Centre, Radius: g.Radius})
-		}
-	}
+	spots := s.homes.spots(territory)
 	for _, l := range territory.NamedPlaces() {
 		spots = append(spots, alerts.Spot{Name: l.Name, Kind: "landmark", At: l.Point})
 	}
-	said := s.responders.Presences()
-	var heard []alerts.ListenerCount
-	for _, p := range said {
-		heard = append(heard, p.Listeners...)
-	}
-	spots = append(spots, s.homes.unmapped(territory)...)
-	var mute []alerts.SilentStation
-	for _, st := range s.members.Stations() {
-		if st.Place != nil {
-			spots = append(spots, alerts.Spot{Name: st.Name, Kind: "station", At: *st.Place})
-		}
-		if !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID }) {
-			mute = append(mute, alerts.SilentStation{Station: st.ID, At: st.Place})
-			b.Mute = append(b.Mute, st.ID)
-		}
+	heard, mute := s.listeners()
+	for _, st := range mute {
+		b.Mute = append(b.Mute, st.Station)
 	}
 	for _, x := range cat.ReachOf(spots, heard, mute) {
 		b.Spots = append(b.Spots, SilentSpot{x.Name, x.Kind, x.At, x.Radius, x.Reach, x.Ring})
 	}
 	return b
+}
+
+// listeners returns who is connected now, and the stations that have not said.
+func (s *silenceServer) listeners() (heard []alerts.ListenerCount, mute []alerts.SilentStation) {
+	said := s.responders.Presences()
+	for _, p := range said {
+		heard = append(heard, p.Listeners...)
+	}
+	for _, st := range s.members.Stations() {
+		if !slices.ContainsFunc(said, func(p api.Presence) bool { return p.Station == st.ID }) {
+			mute = append(mute, alerts.SilentStation{Station: st.ID, At: st.Place})
+		}
+	}
+	return heard, mute
 }
