@@ -30,7 +30,7 @@ function area(id, name, kind, parent, [west, south, east, north] = []) {
 
 const features = [
   area('town', '联合镇', 'township'),
-  area('xi', '西村', 'grid', 'town', [116.482, 39.31, 116.492, 39.318]),
+  area('xi', '西村', 'village', 'town', [116.482, 39.31, 116.492, 39.318]),
   area('dong', '东村', 'village', 'town', [116.495, 39.316, 116.505, 39.324]),
   area('dong-1', '第一网格', 'grid', 'dong', [116.495, 39.316, 116.501, 39.324]),
   area('dong-2', '第二网格', 'grid', 'dong', [116.501, 39.316, 116.505, 39.324]),
