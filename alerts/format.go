@@ -83,6 +83,8 @@ const (
 	// FormatOrders introduced a warning's recording and time of issue, eight hazards, taking villages out of a warning, calls that say
 	// its end, and tries that begin anew within a round.
 	FormatOrders = 16
+	// FormatUnchecked lets rounds and deliveries be archived without a check or call.
+	FormatUnchecked = 16
 	// FormatNames introduced villages, grids and streets without a border: in the territory, in places, in roles and in rounds.
 	FormatNames = 16
 
