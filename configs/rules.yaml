@@ -1,4 +1,5 @@
 # The county's rules. A station loads them strictly and refuses to start if there is a mistake.
+# Save the file as UTF-8. Write durations as 15s, 10m, 2h or 30d (or 15秒, 2小时), and times of day as 08:00.
 version: 2
 
 # Keys of a category:
@@ -27,7 +28,7 @@ version: 2
 #   the moves below allow.
 # village: people of the incident's own village who hear of it first, quietly: at the station where it was raised, or
 #   responsible for its grid. All may take it from the start, but they are asked in this order: those whom the first row tells,
-#   after its time (within) the next, and the last until the clock answer. One takes it and says in feedback how it came out;
+#   after its time (within) the next, and the last until the clock answer, which must be longer than these times together. One takes it and says in feedback how it came out;
 #   the post's station then resolves it by itself.
 #   What nobody takes within the clock answer, or somebody gives back, goes to the township. Never after an alarm, or once
 #   it was opened again. Only while its level is village.
@@ -52,6 +53,7 @@ version: 2
 #   The department sees instructions and its deadline (the clock department); its answer with an outcome closes the incident.
 #   For example, under public_facility:
 #   refers: [{question: about, answer: lamp, to: power, instructions: 请派人检修，修好后拍照答复}]
+# reviewed_by: roles that review it; [] is nobody. Without the key, review_group reviews public_facility and service.
 # books: residents may book it at a kiosk; the first question with choices asks what for.
 
 # controller: who is responsible for the county's personal data, and where people reach them. Shown before somebody enrols, at every

@@ -165,10 +165,10 @@ func (s seats) places() []act {
 	return []act{
 		s.centre.example("station", "hive stations export"),
 		s.centre.does("cp " + stickDir + "/utf8.zip villages.zip; cp " + stickDir + "/villages.geojson ."),
-		s.centre.example("rules", "hive territory check"),
-		s.centre.example("rules", "hive territory export"),
+		s.centre.example("territory", "hive territory check"),
+		s.centre.example("territory", "hive territory export"),
 		s.centre.does(mapFiles),
-		s.centre.example("map", "hive map import").prints("联合县自然资源和规划局"),
+		s.centre.example("territory", "hive map import").prints("联合县自然资源和规划局"),
 	}
 }
 

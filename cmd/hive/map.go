@@ -39,7 +39,7 @@ from it. It is one file of at most 512 MB, of which every station keeps a copy.
     hive map import 道路.zip 水系.kml 房屋.geojson --credit 永清县自然资源和规划局
     hive map
 
-See /manual/map for sources of map data.`
+See /manual/territory for sources of map data.`
 }
 
 type mapShowCmd struct {

@@ -4,8 +4,8 @@ import { readFile } from 'node:fs/promises';
 
 const manual = (name) => readFile(new URL(`../manual/${name}`, import.meta.url), 'utf8');
 
-/** The rows of a page's table of touches, as [job, touches]. */
-const rowsOf = (page) => [...page.matchAll(/^\| (.+?) \|.*\| (\d+) \|$/gm)].map(([, job, n]) => [job, Number(n)]);
+/** The rows of the table of touches, which is the page's last section, as [job, touches]. */
+const rowsOf = (page) => [...page.slice(page.lastIndexOf('\n## ')).matchAll(/^\| (.+) \| (\d+) \|$/gm)].map(([, job, n]) => [job, Number(n)]);
 
 /**
  * Does a job on a page, and fails unless it took as many touches as the manual's row of that name says, in both languages.
@@ -26,8 +26,8 @@ export async function touches(page, job, work) {
   });
   await work();
   const took = await counter.evaluate((counted) => counted.n);
-  const [en, zh] = [rowsOf(await manual('village.md')), rowsOf(await manual('village.zh.md'))];
+  const [en, zh] = [rowsOf(await manual('figures.md')), rowsOf(await manual('figures.zh.md'))];
   const k = en.findIndex(([name]) => name === job);
-  assert.ok(k >= 0, `village.md has no row "${job}"; it took ${took} touches`);
+  assert.ok(k >= 0, `figures.md has no row "${job}"; it took ${took} touches`);
   assert.deepEqual({ en: en[k][1], zh: zh[k]?.[1] }, { en: took, zh: took }, `"${job}" took ${took} touches`);
 }
