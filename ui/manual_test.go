@@ -26,7 +26,7 @@ var wordBudgets = map[string]int{
 	"history":        700,
 	"https":          2418,
 	"image":          1205,
-	"index":          824,
+	"index":          740,
 	"inputs":         2592,
 	"kiosk":          1500,
 	"kiosk-box":      861,
