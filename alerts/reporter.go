@@ -34,17 +34,21 @@ func (r *Rules) OutcomeFor(i, m *Incident) string {
 	if i.Ended == nil || len(i.Waves) == 0 || r.Confidential(i) || r.Confidential(m) {
 		return ""
 	}
-	var code string
-	if l := i.Line(i.Latest[FieldOutcome].Event); l != nil {
-		if b, ok := l.Event.Body.(*Resolved); ok {
-			code = b.Code
-		}
-	}
-	switch {
+	switch code := resolvedWith(i); {
 	case slices.Contains(publicOutcomes, code):
 		return code
 	case strings.HasPrefix(code, foundCode), i.Ended.Kind == KindStoodDown && i.Found():
 		return foundCode
+	}
+	return ""
+}
+
+// resolvedWith returns the code of the latest ending, or "".
+func resolvedWith(i *Incident) string {
+	if l := i.Line(i.Latest[FieldOutcome].Event); l != nil {
+		if b, ok := l.Event.Body.(*Resolved); ok {
+			return b.Code
+		}
 	}
 	return ""
 }

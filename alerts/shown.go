@@ -100,7 +100,9 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		s.EndRequests = i.shownEndRequests(false, func(q endRequest) bool {
 			return q.belongsTo(who.Person) && (q.fromField() || q.in == i && s.Mine.Raised)
 		})
-		if s.Mine.Raised {
+		if r.asks(who, i) && i.Status.Closed() && (who.Has(courtRole) || len(r.liaisonAnswers(i)) == 0) {
+			s.Mine.Outcome = resolvedWith(i)
+		} else if s.Mine.Raised {
 			s.Mine.Outcome = r.OutcomeFor(i, i)
 		}
 		if s.Offered {

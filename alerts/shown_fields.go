@@ -164,7 +164,7 @@ type ShownMine struct {
 
 	Called       []EmergencyCalled `json:"called,omitempty" doc:"if the viewer raised it: calls to 110 and other services"`
 	CancelReason string            `json:"cancel_reason,omitempty" doc:"if the viewer asked to cancel it: found, mistake, or words"`
-	Outcome      string            `json:"outcome,omitempty" doc:"if the viewer raised the alarm: a resolution code that the public may know, or found"`
+	Outcome      string            `json:"outcome,omitempty" doc:"if the viewer raised the alarm: a resolution code that the public may know, or found; if his department asked for the work: its code"`
 
 	Support  []ShownSupport `json:"support,omitempty" doc:"the viewer's own calls for support"`
 	Helps    *ShownSupport  `json:"helps,omitempty" doc:"the call for support to which the viewer goes or was sent"`

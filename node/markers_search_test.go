@@ -52,7 +52,7 @@ var readingRoutes = []string{
 	"/v1/inputs", "/v1/phrases", "/v1/phrases/{phrase}", "/v1/announcement?category=fire&area=xinzhuang", "/v1/people/{person}/bell",
 	"/v1/lists/people.csv", "/v1/lists/people.xlsx", "/v1/lists/stations.csv", "/v1/lists/stations.xlsx", "/v1/preparation",
 	"/v1/slips", "/v1/unrung", "/v1/stations/{station}/retirement",
-	"/v1/reviews",
+	"/v1/reviews", "/v1/areas",
 	"/v1/ledger", "/v1/ledger.xlsx",
 	"/v1/access-log",
 	"/v1/incidents/{id}/division", "/v1/incidents?number={number}",
@@ -69,7 +69,7 @@ var readingRoutes = []string{
 
 // publicRoutes answer everybody alike, so that they are searched once at each station. The last ones are not part of the API.
 var publicRoutes = []string{
-	"/v1/rules", "/v1/rules/text", "/v1/grids", "/v1/areas", "/v1/territory", "/v1/stations", "/v1/stations/{station}/phones", "/v1/cells", "/v1/entry",
+	"/v1/rules", "/v1/rules/text", "/v1/grids", "/v1/territory", "/v1/stations", "/v1/stations/{station}/phones", "/v1/cells", "/v1/entry",
 	"/v1/map", "/v1/map/{id}", "/board", "/metrics", "/healthz", "/readyz",
 }
 

@@ -27,6 +27,8 @@ type Territory struct {
 
 	Named []alerts.Coded `json:"named,omitempty" doc:"the other areas that a place can name: villages that are divided or have no position, and grids without a border"`
 
+	Unplaced []unplacedVillage `json:"unplaced,omitempty" doc:"those of named that are villages without a position"`
+
 	Former []alerts.Coded `json:"former,omitempty" doc:"areas that only earlier versions had; incidents from then still name them"`
 }
 
@@ -40,6 +42,11 @@ type Grid struct {
 	Radius   float64      `json:"radius"`
 
 	Borderless bool `json:"borderless,omitempty" doc:"a village of which only the position is known; its radius is a guess"`
+}
+
+type unplacedVillage struct {
+	ID       string `json:"id"`
+	Township string `json:"township"`
 }
 
 // Street is a street of a village.
@@ -95,6 +102,9 @@ func territoryView(t *alerts.Territory) Territory {
 		case village != nil && a.Kind != alerts.AreaStreet:
 			name := rounds.NameOf(t, a)
 			out.Named = append(out.Named, alerts.Coded{ID: a.ID, Name: alerts.Text{Zh: name, En: name}})
+			if a == village && t.Undivided(a) {
+				out.Unplaced = append(out.Unplaced, unplacedVillage{a.ID, t.TownshipOf(a)})
+			}
 		}
 		if a.Kind == alerts.AreaTownship {
 			out.Townships = append(out.Townships, alerts.Coded{ID: a.ID, Name: alerts.Text{Zh: a.Name, En: a.Name}})

@@ -78,7 +78,7 @@ inCounty(['hancun-post', 'xinzhuang'], (here) => {
       await kiosk.keyboard.type(number + pin);
     };
     await lookUp();
-    await kiosk.getByText(/时间已确认：明天/).waitFor();
+    await kiosk.getByText(/约定时间：明天/).waitFor();
     await moreOnReceipt(kiosk, '改时间');
     await kiosk.getByRole('button', { name: /明天/ }).click();
     await kiosk.getByRole('button', { name: '下午' }).click();

@@ -187,14 +187,14 @@ test('a court has a document delivered by its liaison and sees the receipt', { t
   await step.getByRole('button', { name: '已送达 本人签收' }).click();
 
   const asked = court.getByRole('region', { name: '我请办的事' });
-  await asked.getByRole('button', { name: /送文书.*(已报办好|已办完)/ }).click();
+  await asked.getByRole('button', { name: /送文书.*已送达/ }).click();
   await court.getByText('本人当面签收').first().waitFor();
   await court.getByRole('group', { name: '回执照片' }).getByRole('button', { name: '看大图' }).waitFor();
   assert.deepEqual(await violations(court), []);
   await shot(court, 'delivered');
 
   // The post closes it by itself.
-  await court.getByText('已办完', { exact: true }).waitFor();
+  await court.getByText('已结束', { exact: true }).waitFor();
   assert.equal(await power.getByRole('button', { name: /送文书/ }).count(), 0, 'another office sees what the court asked for');
   assert.deepEqual([strangers, failures], [[], []]);
 });

@@ -7,7 +7,7 @@ import { allButColours, violations } from './axe.js';
 import { device, open } from './chromium.js';
 import { beFirst, enrolPhone, phone } from './enrol.js';
 import { beginReport, matter } from './firstpage.js';
-import { raise } from './front.js';
+import { choose, raise } from './front.js';
 import { OwnCounty } from './own.js';
 import { shot } from './shots.js';
 import { scan, slipOf } from './slips.js';
@@ -150,6 +150,13 @@ test('400 villages and 5,000 people come from workbooks, a grid worker writes up
   await beginReport(hers, '报急事', '火');
   await hers.getByText('我现在的位置').waitFor();
   await hers.context().close();
+
+  const resident = await at(phone);
+  await resident.goto(county.at(post, '/report'));
+  await choose(resident, 'emergency');
+  await resident.getByLabel('在哪个村？').waitFor();
+  assert.equal(await resident.getByLabel('在哪个村？').locator('option:not([value=""])', { hasText: '许庄村' }).count(), 20, 'also the one without a position');
+  await resident.context().close();
 
   const [longitude, latitude] = placeOf(0, 0);
   const mobile = await at({ ...phone, geolocation: { longitude, latitude } });

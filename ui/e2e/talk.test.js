@@ -96,7 +96,7 @@ test('two reporters of a quarrel and the grid worker talk, until the verdict', {
     time = await first.textContent();
     await first.click();
   });
-  await ren.getByRole('heading', { name: /^时间已确认：/ }).waitFor();
+  await ren.getByRole('heading', { name: /^约定时间：/ }).waitFor();
   await look(ren, 'asks-address');
   await button(zhou, '返回').click();
   if (time.startsWith('今')) await zhou.getByRole('region', { name: '今天要办' }).getByRole('button', { name: /吵架、闹纠纷/ }).waitFor();

@@ -102,7 +102,7 @@ test('Tuesday afternoon: she confirms the day that a resident has chosen, and he
   await press(wu, '就这个时间');
   await wu.getByText(new RegExp(`${day}.*23:59.*还剩`)).waitFor();
   await look(wu, 'confirmed');
-  await lao.getByRole('heading', { name: new RegExp(`^时间已确认：${day}.*14:00–17:30`) }).waitFor();
+  await lao.getByRole('heading', { name: new RegExp(`^约定时间：${day}.*14:00–17:30`) }).waitFor();
   const receipt = await lao.locator('body').innerText();
   assert.equal(receipt.split(day).length, 2, receipt);
   assert.doesNotMatch(receipt, /等工作人员确认|到哪里找您/);
@@ -212,7 +212,7 @@ test('Friday: the court’s liaison is asked first, and the village does not rea
   await zhou.getByRole('dialog').getByRole('textbox').first().fill('本人不肯签收');
   await look(zhou, 'refused');
   await press(zhou, /^拒收/);
-  await matter(court, /高有福.*已办完/).click();
+  await matter(court, /高有福.*拒收/).click();
   await court.getByText('拒收').first().waitFor();
   await detail(desk).getByText('已结束', { exact: true }).waitFor();
   assert.equal(await button(desk, /^等(核查|回访)/).count(), 0, 'neither the round nor the deliveries wait');

@@ -2511,7 +2511,7 @@ export interface ShownMine {
    */
   order?: string;
   /**
-   * if the viewer raised the alarm: a resolution code that the public may know, or found
+   * if the viewer raised the alarm: a resolution code that the public may know, or found; if his department asked for the work: its code
    */
   outcome?: string;
   /**
@@ -8425,9 +8425,17 @@ export interface Territory {
    */
   townships?: Coded[];
   /**
+   * those of named that are villages without a position
+   */
+  unplaced?: UnplacedVillage[];
+  /**
    * 0: from the station's own file
    */
   version: number;
+}
+export interface UnplacedVillage {
+  id: string;
+  township: string;
 }
 export interface TerritoryChoices {
   /**

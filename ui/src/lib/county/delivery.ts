@@ -1,3 +1,5 @@
+import { codeWords } from '../../words/phrases';
+import { say } from '../../words/words.svelte';
 import type { Category, Grids, NamedArea, Person, Shown } from '../api/api';
 import { withVillage } from '../geo/gridat';
 import { isClosed } from '../incident/closed';
@@ -22,6 +24,13 @@ export function progressOf(i: Shown): 'dropped' | 'merged' | 'over' | 'reported'
   const inVillage = i.level === 'village' && !i.round && Boolean(i.turns?.length) && !openReferrals(i).length;
   if (i.coming || openReferrals(i).some((d) => d.step)) return inVillage ? 'going' : 'taken';
   return inVillage ? 'untaken' : 'desk';
+}
+
+/** How far a request is, in words. Work that has ended goes by its outcome: a document that was refused is not served. */
+export function progressWords(i: Shown, category: Category | undefined): string {
+  const progress = progressOf(i);
+  const outcome = progress === 'over' ? i.mine?.outcome : progress === 'reported' && i.claimed;
+  return outcome ? codeWords(category, outcome) : say(`deliver.${progress}`);
 }
 
 /** Whether the county's rules know deliveries. */

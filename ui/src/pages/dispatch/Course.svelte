@@ -19,7 +19,7 @@
 
 {#if i.round}<p>{say('course.round', { n: i.round })}</p>{/if}
 {#if i.claimed && !isClosed(i)}<p>{say('course.claimed', { code: codeWords(wordedAt(category, timeOfLast(i, (body) => body['done'])), i.claimed) })}</p>{/if}
-{#if i.appointment}<p>{say('course.appointment', { time: spanWords(i.appointment.at, i.appointment.until, clock.now) })} <Written text={i.appointment.words} /></p>{/if}
+{#if i.appointment && !isClosed(i)}<p>{say('course.appointment', { time: spanWords(i.appointment.at, i.appointment.until, clock.now) })} <Written text={i.appointment.words} /></p>{/if}
 {#if i.wish && !isClosed(i)}
   <p class:notice={i.appointment}>
     <Written text={say(i.appointment ? 'course.wish.move' : 'course.wish', { time: i.wish.words || spanWords(i.wish.at, i.wish.until, clock.now) })} />

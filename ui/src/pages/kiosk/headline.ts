@@ -1,6 +1,6 @@
 import type { Category, Coded, Progress, Referral, Responder, Shown, Status } from '../../lib/api/api';
 import { isAppointment } from '../../lib/county/categories';
-import { agreedTime } from '../../lib/talk/conversation.svelte';
+import { agreedTime, ownConversation } from '../../lib/talk/conversation.svelte';
 import { isClosed } from '../../lib/incident/closed';
 import type { Item } from '../../lib/outbox/item';
 import { daysBetween } from '../../lib/time/times';
@@ -138,6 +138,7 @@ function courseWords(i: Shown | undefined, progress: Progress | undefined, now: 
     appointment?.words,
     ...departmentWords((i?.goes_on ?? i)?.departments?.find((d) => d.leads && !d.past), now),
     handlers.length > 0 && say('talk.taken', { who: handlers.join(say('village.and')) }),
+    appointment && ownConversation(i)?.visit && say('book.unsuitable'),
     progress?.mediator_asked && say('talk.mediator'),
     progress?.reopened && say('talk.reopened'),
     progress?.township && say('talk.township'),

@@ -18,7 +18,7 @@ const visit = [{ report: 'a', visit: at('02T19:00'), messages: [{ from: zhou, vi
 it('says who has a small matter, and when she comes until that day is over', () => {
   expect(said({ progress: { with: [zhou] } })).toEqual(['周敏接了', '正在办理']);
   expect(said({ progress: { with: [{ role: 'informant' }], mediator_asked: true } })).toEqual(['信息员接了', '已请调解员来帮忙']);
-  expect(said({ progress: { with: [zhou] }, conversations: visit })).toEqual([expect.stringMatching(/^时间已确认：今天.*19:00$/), '周敏接了']);
+  expect(said({ progress: { with: [zhou] }, conversations: visit })).toEqual([expect.stringMatching(/^约定时间：今天.*19:00$/), '周敏接了 · 不方便请留言']);
   expect(said({ progress: { with: [zhou] }, conversations: visit }, Date.parse(at('03T08:00')))[0]).toBe('周敏接了');
   expect(said({ departments: [{ department: 'department_desk', leads: true, step: 'accepted', due: at('03T15:30') }] })).toEqual(['归口部门办理中', '最晚应在明天答复']);
 });

@@ -6,7 +6,7 @@
   import Written from '../../parts/Written.svelte';
   import { doneWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
-  import { progressOf } from '../../lib/county/delivery';
+  import { progressWords } from '../../lib/county/delivery';
 
   // What became of a request: the steps with what proves them, such as the receipt of a document.
   const { desk, incident: i }: { desk: Desk; incident: Shown } = $props();
@@ -17,7 +17,7 @@
 </script>
 
 <section aria-label={say('deliver.mine')}>
-  <p role="status"><strong>{say(`deliver.${progressOf(i)}`)}</strong></p>
+  <p role="status"><strong>{progressWords(i, category)}</strong></p>
   {#each i.steps ?? [] as s (s.at + s.step)}
     {@const [what, result] = doneWords(category, s)}
     <div>

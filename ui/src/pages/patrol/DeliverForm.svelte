@@ -1,7 +1,4 @@
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import type { NamedArea } from '../../lib/api/api';
-  import { device, readJSON, writeJSON } from '../../lib/browser/storage';
   import { clock } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { Draft } from '../../lib/outbox/draft.svelte';
@@ -12,6 +9,7 @@
   import { say } from '../../words/words.svelte';
   import { delivery, destinations, progressOf } from '../../lib/county/delivery';
   import Slip from '../../parts/Slip.svelte';
+  import { readTree } from './tree.svelte';
 
   // A document that a court or another office has delivered: the village where the person lives gets it as work.
   const { desk, close }: { desk: Desk; close: () => void } = $props();
@@ -22,12 +20,8 @@
   const v = draft.value;
   let sent = $state<Item>();
   const raised = $derived(desk.county.incidents.get(sent?.incident ?? ''));
-  /** It stays on the device, for a form that is filled in without a link. */
-  const treeKey = 'hive.areas';
-  let tree = $state.raw(readJSON<NamedArea[]>(device, treeKey, []));
-  const places = $derived(destinations(tree, desk.county.grids));
-
-  onMount(() => void desk.client.get<{ areas: NamedArea[] }>('/v1/areas').then(({ areas }) => writeJSON(device, treeKey, (tree = areas)), () => undefined));
+  const county = readTree(() => desk);
+  const places = $derived(destinations(county.tree.areas, desk.county.grids));
 
   async function submit(e: SubmitEvent): Promise<void> {
     e.preventDefault();

@@ -1,16 +1,15 @@
 <script lang="ts">
-  import type { NamedArea } from '../../lib/api/api';
-  import { device, readJSON, writeJSON } from '../../lib/browser/storage';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { pointOf } from '../../lib/geo/geo';
   import { gridAt } from '../../lib/geo/gridat';
   import { say } from '../../words/words.svelte';
+  import { readTree } from './tree.svelte';
 
   // Whose small matter a worker writes up: her own village's, wherever she stands, until she picks another.
   let { desk, picked = $bindable(), shown = $bindable() }: { desk: Desk; picked: string; /** no grid: none is known yet */ shown: { grid?: string; foreign?: boolean } } = $props();
 
-  const key = 'hive.villages';
-  let tree = $state.raw(readJSON<{ of?: string | undefined; own?: string[]; areas: NamedArea[] }>(device, key, { areas: [] }));
+  const county = readTree(() => desk);
+  const { tree } = $derived(county);
   const { person } = $derived(desk.session);
   const villages = $derived(tree.areas.filter((a) => a.kind === 'village'));
   const known = $derived(tree.of === person?.id);
@@ -24,11 +23,6 @@
   const chosen = $derived(offered.find((v) => v.id === picked)?.id ?? (known ? (own.find((id) => id === here) ?? own[0] ?? here) : ''));
 
   $effect(() => void (shown = { grid: chosen, foreign: own.length > 0 && !own.includes(chosen) }));
-  $effect(() => {
-    const of = person?.id;
-    // Without a link the last list serves.
-    void desk.client.get<typeof tree>('/v1/areas').then((now) => writeJSON(device, key, (tree = { ...now, of })), () => undefined);
-  });
 
   function pick(choice: HTMLSelectElement): void {
     [picked, choice.value] = [choice.value, ''];

@@ -1,7 +1,7 @@
 // What the phone's first page lists: in which group each incident stands, and the few words at the end of its row.
 import { timeLeft } from '../../lib/time/clock.svelte';
 import type { Category, DueView, Person, Shown } from '../../lib/api/api';
-import { isOfDepartment, progressOf } from '../../lib/county/delivery';
+import { isOfDepartment, progressWords } from '../../lib/county/delivery';
 import { agoWords } from '../../lib/desk/where';
 import { isClosed } from '../../lib/incident/closed';
 import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
@@ -80,7 +80,7 @@ function standingOfOwn(i: Shown, who: Person | undefined, task: DueView | undefi
 export function standingOf(i: Shown, category: Category | undefined, who: Person | undefined, task: DueView | undefined, now: number): Standing {
   const referred = referredToMe(i);
   const age = agoWords(i.raised_at, now);
-  if (i.mine?.raised && isOfDepartment(who) && !referred) return { group: 'asked', words: say(`deliver.${progressOf(i)}`) };
+  if (i.mine?.raised && isOfDepartment(who) && !referred) return { group: 'asked', words: progressWords(i, category) };
   if (isClosed(i)) return { group: 'ended', words: say('phone.end.done') };
   if (isAlarm(i, category)) return standingOfAlarm(i, who, now);
   const redo = redoOf(i, who?.id);

@@ -14,7 +14,7 @@
 
   const station = $derived(desk.county.stationOf(reports.station));
   const stands = $derived(where.place?.words ?? (where.own ? say('report.position.on') : say('report.station', { station: station?.name ?? '' })));
-  const grids = $derived(desk.county.grids.grids);
+  const grids = $derived([...desk.county.grids.grids, ...(desk.county.grids.unplaced ?? [])]);
   /** The station's own township comes first. */
   const townships = $derived([...new Set([station?.township, ...grids.map((g) => g.township)])].filter((t) => grids.some((g) => g.township === t)));
 
