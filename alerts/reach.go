@@ -72,8 +72,8 @@ type SilentStation struct {
 }
 
 // ReachOf returns the reach of an alert of this category at each spot, the worst first. Dispatchers hear every alarm
-// and are not counted, since the question is who is near enough to come. If a station that has not reported could
-// reach the spot, the result is unknown.
+// and are not counted, since the question is who is near enough to come. Somebody outside a spot must be in reach of its
+// middle, not only of its edge. If a station that has not reported could reach the spot, the result is unknown.
 func (c Category) ReachOf(spots []Spot, heard []ListenerCount, mute []SilentStation) []SpotReach {
 	rings := c.Rings
 	if len(rings) == 0 {
@@ -88,7 +88,11 @@ func (c Category) ReachOf(spots []Spot, heard []ListenerCount, mute []SilentStat
 		best := math.Inf(1)
 		for _, l := range near {
 			if radians(math.Abs(l.At.Lat-spot.At.Lat))*earthRadius-spot.Radius < best { // far cheaper, and never more than the distance
-				best = min(best, l.At.Distance(spot.At)-spot.Radius)
+				if d := l.At.Distance(spot.At); d > spot.Radius {
+					best = min(best, d)
+				} else {
+					best = 0
+				}
 			}
 		}
 		unsure := slices.ContainsFunc(mute, func(m SilentStation) bool {

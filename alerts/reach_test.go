@@ -37,8 +37,11 @@ func TestWhereAnAlertWouldReachNobody(t *testing.T) {
 	if got["桥"].Ring != 3000 {
 		t.Errorf("at the bridge the ring of %v m is the first to reach somebody", got["桥"].Ring)
 	}
-	// 1,300 m from the centre of a place with a radius of 400 m may be 900 m from its edge.
-	want(of([]ListenerCount{{At: eastOf(1300), Roles: []Role{Officer}, N: 1}}, nil), ReachNear, ReachWider, ReachNone)
+	// He is 900 m from the village's edge, but a fire in its middle would not ring him. In a large village he is one of its people.
+	officer := []ListenerCount{{At: eastOf(1300), Roles: []Role{Officer}, N: 1}}
+	want(of(officer, nil), ReachWider, ReachWider, ReachNone)
+	spots[0].Radius = 1500
+	want(of(officer, nil), ReachNear, ReachWider, ReachNone)
 	works := eastOf(9000)
 	want(of([]ListenerCount{volunteer}, []SilentStation{{Station: "works", At: &works}}), ReachNear, ReachWider, ReachUnknown)
 	want(of(nil, []SilentStation{{Station: "lost"}}), ReachUnknown, ReachUnknown, ReachUnknown) // its position is unknown

@@ -34,6 +34,7 @@
   import NewIncident from './NewIncident.svelte';
   import Queue from './Queue.svelte';
   import { Selection } from './selection.svelte';
+  import { dispatchRoles, has } from '../../lib/session/session.svelte';
   import { reachOf, whyStuck } from './settling';
   import { WarningDesk } from './warning/warningdesk.svelte';
 
@@ -62,7 +63,8 @@
   const queued = $derived(new Set(order));
   /** The map follows the queue, but no filter and no held row takes an alarm off it. */
   const shown = $derived([...desk.county.incidents.values()].filter((i) => isAlarm(i) || queued.has(i.id)));
-  const reaches = $derived(reachOf(desk.county.people));
+  /** Only those who dispatch are told of a village's people. */
+  const reaches = $derived(has(desk.session.person, dispatchRoles) ? reachOf(desk.county.people) : () => true);
   const unfinished = $derived(!selection.calling && draftOf('new') !== undefined);
 
   /** On a narrow screen the side column lies below the queue. */
