@@ -71,7 +71,7 @@ test('a county with the rules of the last release is offered what they lack, onc
   await button('去看看').click();
   await offer('路灯坏了').getByText('还没有人属于“供电所”').waitFor();
   await shot(page, 'rules-offers');
-  for (const name of ['说和了', '按回答升级', '已送医院', '开证明', '走访、巡查', '民意参政组', '民事服务组', '什么坏了', '法院请办']) await offer(name).getByRole('button', { name: '采用' }).click();
+  for (const name of ['说和了', '按回答升级', '已送医院', '拒收', '调度员也可以回访', '开证明', '走访、巡查', '民意参政组', '民事服务组', '什么坏了', '法院请办']) await offer(name).getByRole('button', { name: '采用' }).click();
   await offer('民风评议组').getByRole('button', { name: '不需要' }).click();
   await offer('民意参政组').getByRole('button', { name: '按错了' }).click();
   await page.reload();
@@ -307,7 +307,7 @@ test('a new round is saved once it has a place and a task', long, async () => {
   await page.getByLabel('网格员', { exact: true }).check();
   await page.getByText('韩村村：赵大勇', { exact: true }).scrollIntoViewIfNeeded();
   await page.getByText(/^没有人会去.*南石村.*柳河村/).waitFor();
-  await page.getByText(/^还没有位置.*沙窝村/).waitFor();
+  await page.getByText(/^没有人会去.*沙窝村/).waitFor(); // it has no position, and gets the round too
   await shot(page, 'rules-round-who');
   await page.getByLabel('周四').check();
   await page.getByLabel('任务内容', { exact: true }).fill('查看消防通道');

@@ -188,7 +188,7 @@ test('Friday: the court’s liaison is asked first, and the village does not rea
   await press(zheng, '我来办', '结束');
   await zheng.getByLabel(/做了什么/).fill('搬到县城儿子家了');
   await press(zheng, /^查无此人.*已搬走/);
-  await matter(court, /西村 3号.*已办完/).click();
+  await matter(court, /西村 3号.*查无此人/).click();
   await court.getByText('搬到县城儿子家了').first().waitFor();
   await look(court, 'answer');
   await wu.getByText('已结束', { exact: true }).waitFor();
