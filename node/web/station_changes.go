@@ -18,8 +18,6 @@ const changeStationDoc = "Requires an admin at a police post or centre. It waits
 type StationList interface {
 	// ChangeStation returns an alerts.Mistake for what the clerk can mend, and *api.UnconfirmedError.
 	ChangeStation(ctx context.Context, by alerts.Subject, c api.ChangeStationRequest) (api.StationChanged, error)
-	// ChangeArea returns the text of t with the change, or an alerts.Mistake.
-	ChangeArea(t *alerts.Territory, c api.ChangeAreaRequest) ([]byte, error)
 	StationTable() sheet.Table
 }
 

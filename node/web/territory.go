@@ -194,6 +194,12 @@ func (s *configServer) areas(_ context.Context, c *call, _ *struct{}) (*areasOut
 	return out, nil
 }
 
+// areaChanger is a StationList that also changes grids and streets. Another program's need not.
+type areaChanger interface {
+	// ChangeArea returns the text of t with the change, or an alerts.Mistake.
+	ChangeArea(t *alerts.Territory, c api.ChangeAreaRequest) ([]byte, error)
+}
+
 type changeAreaInput struct {
 	Prefer string `header:"Prefer" maxLength:"100" doc:"wait=N waits up to N seconds (20 at most) until the event is recorded"`
 	Body   api.ChangeAreaRequest
@@ -207,10 +213,11 @@ func (s *configServer) changeArea(ctx context.Context, c *call, in *changeAreaIn
 	if in.Body.Version != t.Version {
 		return nil, &api.Refusal{Incident: alerts.DirectoryID, Code: alerts.Stale, Reason: "the territory has changed; read it again"}
 	}
-	if s.list == nil {
+	list, ok := s.list.(areaChanger)
+	if !ok {
 		return nil, listProblem(api.ErrNoSuchList)
 	}
-	text, err := s.list.ChangeArea(t, in.Body)
+	text, err := list.ChangeArea(t, in.Body)
 	if err != nil {
 		return nil, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body")
 	}
