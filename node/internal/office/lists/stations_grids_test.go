@@ -171,3 +171,18 @@ func TestOneGridOrStreetIsChanged(t *testing.T) {
 		o.borderless("柳河镇/柳林村 柳河镇/柳林村/第二网格 柳河镇/柳林村/东街")
 	})
 }
+
+func TestAnOldTableWithAFormerNameIsMarked(t *testing.T) {
+	inOffice(t, func(o *office) {
+		o.bringTable("乡镇,村,经度,纬度\n柳河镇,西苑社区,116.6,39.3\n")
+		p := o.bringTable("乡镇,村,经度,纬度\n柳河镇,西村,116.6,39.3\n柳河镇,北村,116.6,39.31\n")
+		for _, row := range p.Rows {
+			if marked := len(row.Warnings) == 1 && strings.Contains(row.Warnings[0].Zh, "西苑社区"); marked != (row.Name == "西村") {
+				t.Errorf("%s: %v", row.Name, row.Warnings)
+			}
+		}
+		if len(p.Rows) != 2 {
+			t.Errorf("%d rows", len(p.Rows))
+		}
+	})
+}

@@ -309,6 +309,7 @@ func (r *revision) putRow(row *stationRow) bool {
 		row.Warnings = append(row.Warnings, alerts.Textf("没有位置，报警时找不到这里的人。", "without a place, alarms cannot find its people"))
 	case row.match < 0:
 		row.Outcome, row.Changes = api.RowAdded, []alerts.Text{alerts.Textf("%s，位置 %.5f, %.5f", "%s at %.5f, %.5f", s.Kind.Name(), s.Place.Lon, s.Place.Lat)}
+		row.Warnings = append(row.Warnings, r.maybeRenamed(s)...)
 	case was.Equal(s):
 		row.Outcome, row.Losses = api.RowSame, nil
 	default:

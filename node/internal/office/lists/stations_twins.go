@@ -51,3 +51,14 @@ func spelledAlike(a, b string) bool {
 	}
 	return len(x) <= 1 && len(y) <= 1
 }
+
+// maybeRenamed warns of a new village at the very place of one that is listed: an old table still has its former name.
+func (r *revision) maybeRenamed(s alerts.ListedStation) []alerts.Text {
+	for _, old := range r.before {
+		if old.Kind == alerts.Village && s.Kind == alerts.Village && old.Place != nil && *old.Place == *s.Place {
+			return []alerts.Text{alerts.Textf("位置和已有的“%s”相同。如果是同一个村，请在表里改成现在的名称。",
+				"%s has the same place; if it is the same village, write its present name in the table", old.Name)}
+		}
+	}
+	return nil
+}
