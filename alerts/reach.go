@@ -87,7 +87,7 @@ func (c Category) ReachOf(spots []Spot, heard []ListenerCount, mute []SilentStat
 		s := SpotReach{Spot: spot, Reach: ReachNone}
 		best := math.Inf(1)
 		for _, l := range near {
-			if radians(math.Abs(l.At.Lat-spot.At.Lat))*earthRadius-spot.Radius < best { // far cheaper, and never more than the distance
+			if float64(radians(math.Abs(l.At.Lat-spot.At.Lat))*earthRadius)-spot.Radius < best { // far cheaper, and never more than the distance
 				if d := l.At.Distance(spot.At); d > spot.Radius {
 					best = min(best, d)
 				} else {
