@@ -115,7 +115,7 @@ check: ui ## what a contributor runs before a commit: format, vet, staticcheck, 
 # Two builds of one commit give the same bytes. A release is made with its own VERSION=1.2.3; between releases the commit's time is the last digit.
 # Package and program report the same one.
 VERSION  = 0.0.$(shell git log -1 --format=%ct)
-NFPM     = github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
+NFPM     = github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.2
 PACKAGES = bin/packages
 ARCHS    = amd64 arm64
 package: ui ## .deb and .tar.gz for amd64 and arm64, and the kiosk's .deb, into bin/packages
@@ -182,7 +182,7 @@ fuzz: ## fuzz every decoder there is, each for TIME (10s), two at a time; FUZZED
 		echo "$$0 $$1: $$(echo "$$said" | grep -o "execs: [0-9]*" | tail -1)"'
 
 # The peer that the stations are measured against.
-NATS = github.com/nats-io/nats-server/v2@v2.15.3
+NATS = github.com/nats-io/nats-server/v2@v2.15.4
 bench: build ## measure three stations beside the raw limits of this machine and beside NATS; 20 minutes
 	GOBIN=$(CURDIR)/bin go install $(NATS)
 	bin/hive bench --nats bin/nats-server

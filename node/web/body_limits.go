@@ -27,7 +27,6 @@ func (rt *router) limitBody(op *huma.Operation) {
 	if op.MaxBodyBytes == 0 {
 		op.MaxBodyBytes, op.BodyReadTimeout = maxEventBody, bodyTime
 	}
-	op.MaxBodyBytes++ // huma refuses a body of exactly this size
 	rt.bodyLimits[op.Method+" "+op.Path] = op.MaxBodyBytes
 }
 
@@ -38,7 +37,7 @@ func (rt *router) bodyLimit(pattern string) int64 { return max(rt.bodyLimits[pat
 func nameLimit(p *api.Problem, op *huma.Operation) *api.Problem {
 	switch p.Status {
 	case http.StatusRequestEntityTooLarge:
-		limit := byteSize(op.MaxBodyBytes - 1)
+		limit := byteSize(op.MaxBodyBytes)
 		p.Detail, p.Do = "the request is larger than "+limit, "send less: this route takes at most "+limit
 		p.Zh = "内容太多，一次最多只能传 " + limit
 	case http.StatusRequestTimeout:

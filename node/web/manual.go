@@ -12,11 +12,10 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
 	"go.uber.org/zap"
 	"golang.org/x/text/language"
 )
@@ -172,10 +171,9 @@ func unlisted(index []byte, ending string, names []string, titles map[string]str
 
 // manualPage renders one page. It drops raw HTML.
 func manualPage(name string, source []byte, titles map[string]string) ([]byte, error) {
-	md := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
-	doc := md.Parser().Parse(text.NewReader(source), parser.WithContext(parser.NewContext(parser.WithIDs(anchors{}))))
+	doc := parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID(), parser.WithIDGenerator(anchors{})).Parse(source)
 	var body bytes.Buffer
-	if err := md.Renderer().Render(&body, source, doc); err != nil {
+	if err := html.New(html.WithExtensions(extension.NewTableHTMLRenderer())).Render(&body, source, doc); err != nil {
 		return nil, err
 	}
 	page := struct {
@@ -205,9 +203,9 @@ type section struct{ Title, Anchor string }
 // sections returns a page's headings of the second level.
 func sections(doc ast.Node, source []byte) (all []section) {
 	for n := doc.FirstChild(); n != nil; n = n.NextSibling() {
-		if h, is := n.(*ast.Heading); is && h.Level == 2 {
-			id, _ := h.AttributeString("id")
-			all = append(all, section{strings.ReplaceAll(string(h.Lines().Value(source)), "`", ""), fmt.Sprintf("%s", id)})
+		if h, is := n.(*ast.Heading); is && h.Level == 2 && len(h.Source()) > 0 {
+			id, _ := h.Attribute("id")
+			all = append(all, section{strings.ReplaceAll(string(h.Source()[0].Bytes(source)), "`", ""), id.Value(source)})
 		}
 	}
 	return all
@@ -215,11 +213,11 @@ func sections(doc ast.Node, source []byte) (all []section) {
 
 // anchors generates the ids of headings as code hosts do, so that links work in both places. goldmark's own ids drop
 // Chinese characters.
-type anchors map[string]bool
+type anchors struct{}
 
-// Generate implements parser.IDs.
-func (a anchors) Generate(heading []byte, _ ast.NodeKind) []byte {
-	name := strings.Map(func(r rune) rune {
+// Generate implements parser.IDGenerator.
+func (anchors) Generate(heading []byte, _ ast.NodeKind) []byte {
+	return bytes.Map(func(r rune) rune {
 		switch {
 		case r == ' ':
 			return '-'
@@ -227,14 +225,5 @@ func (a anchors) Generate(heading []byte, _ ast.NodeKind) []byte {
 			return unicode.ToLower(r)
 		}
 		return -1
-	}, strings.TrimSpace(string(heading)))
-	unique := name
-	for n := 1; a[unique]; n++ {
-		unique = fmt.Sprintf("%s-%d", name, n)
-	}
-	a[unique] = true
-	return []byte(unique)
+	}, bytes.TrimSpace(heading))
 }
-
-// Put implements parser.IDs.
-func (a anchors) Put(name []byte) { a[string(name)] = true }

@@ -38,7 +38,10 @@ func (s *pageServer) routes(r *router) {
 // pages serves the user interface. It keeps no list of pages: NAME.html is served at /NAME, unless a route has that path.
 func (s *pageServer) pages(to *router) {
 	to.mux.HandleFunc("GET /{$}", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "index.html") })
-	to.mux.HandleFunc("GET /theme.js", func(w http.ResponseWriter, r *http.Request) { s.serveFile(w, r, "theme.js") })
+	to.mux.HandleFunc("GET /theme.js", func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Del("Content-Security-Policy") // as for a page's other scripts: see markAsset
+		s.serveFile(w, r, "theme.js")
+	})
 	to.plainHTTP["GET /theme.js"] = true // the manual loads it as well
 	to.mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {

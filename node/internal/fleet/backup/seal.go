@@ -27,6 +27,7 @@ const (
 // seal writes an encrypted file under a temporary name, reads it back through check, and then names it. It can read
 // the file because it adds a recipient whose key exists only during the call.
 func (f folder) seal(ctx context.Context, name string, to []age.Recipient, write func(io.Writer) error, check func(io.Reader) error) error {
+	//lint:ignore SA1019 the county's keys are X25519, and age refuses a post-quantum recipient beside them
 	own, err := age.GenerateX25519Identity()
 	if err != nil {
 		return err

@@ -81,6 +81,7 @@ func (s *Setup) complete(dir string, station config.Station) (key *age.X25519Ide
 		if config.Inside(dir, s.NewKey) || config.Inside(s.Folder, s.NewKey) {
 			return nil, alerts.Mistakef("密钥不能放在站点目录或备份文件夹里。请写到 U 盘上", "the key must lie neither in the station's directory nor beside the backups: write it to a USB stick")
 		}
+		//lint:ignore SA1019 released stations take only X25519 recipients
 		if key, err = age.GenerateX25519Identity(); err != nil {
 			return nil, err
 		}

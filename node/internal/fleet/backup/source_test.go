@@ -8,6 +8,7 @@ import (
 )
 
 func TestAPastedKeyIsRead(t *testing.T) {
+	//lint:ignore SA1019 this is the kind of key that counties have
 	key, err := age.GenerateX25519Identity()
 	if err != nil {
 		t.Fatal(err)

@@ -31,6 +31,7 @@ func (b Backup) Kept() int { return cmp.Or(b.Keep, DefaultKeep) }
 // Keys returns the recipients. An error does not quote the key: somebody may have pasted the private one.
 func (b Backup) Keys() (out []age.Recipient, err error) {
 	for k, text := range b.Recipients {
+		//lint:ignore SA1019 counties have such keys, and their backups must go on
 		r, err := age.ParseX25519Recipient(text)
 		if err != nil {
 			return nil, alerts.Mistakef("recipients 的第 %d 项不是 age 公钥；公钥以 age1 开头，共 62 个字符",

@@ -261,6 +261,7 @@ func TestAButtonThatAnnouncesMoreThanItSendsRaisesInTime(t *testing.T) {
 		if took := time.Since(began).Round(time.Second); err != nil || !strings.Contains(line, "202") || took != bodyTime {
 			t.Errorf("%q (%v) after %v", line, err, took)
 		}
+		time.Sleep(time.Second) // net/http lingers before it closes a connection whose body is unread
 	})
 }
 
