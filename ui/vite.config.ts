@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { firstViews } from './scripts/chunks.js';
+import { firstViews, optionalSvelte } from './scripts/chunks.js';
 import { completePages } from './scripts/html.js';
 import { generated, moduleOf, pagesIn } from './scripts/pages.js';
 import { wordsOfChunks } from './scripts/words.js';
@@ -47,6 +47,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rollupOptions: {
       input: { ...entries, sw: 'src/worker/sw.ts' },
+      treeshake: { moduleSideEffects: [{ test: optionalSvelte, sideEffects: false }] },
       output: {
         // A service worker has one address for ever, and only what lies under its folder.
         entryFileNames: ({ name }) => (name === 'sw' ? 'sw.js' : 'assets/[name]-[hash].js'),

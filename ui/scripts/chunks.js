@@ -11,12 +11,18 @@ function reachedFrom(entry, graph, withLater) {
   return found;
 }
 
+/**
+ * Parts of Svelte that a page should load only if it uses them. Every component seems to, since it imports Svelte's index.
+ * Loading one changes nothing by itself.
+ */
+export const optionalSvelte = /\/svelte\/src\/(reactivity\/(?!map)|.*\/(blocks\/await|bindings\/(media|size))\.js$)/;
+
 /** A module's chunk, or null to leave it to the bundler. Each page has the modules of its first view, and all its modules. */
 function chunkOf(id, pages) {
   const { report, patrol, kiosk } = pages;
   // What one page alone uses stays in that page's own file.
   const users = Object.values(pages).filter(({ all }) => all.has(id));
-  if (users.length < 2) return null;
+  if (users.length < 2 || optionalSvelte.test(id)) return null;
   if (report.first.has(id)) return users.every((page) => page === report || page === kiosk) ? 'resident' : 'common';
   if (patrol.first.has(id)) return report.all.has(id) || kiosk.all.has(id) ? 'alarm' : 'responder';
   return null;

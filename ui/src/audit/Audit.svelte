@@ -71,7 +71,7 @@
 {/each}
 <section aria-label={say('audit.title')} aria-busy={busy}>
   {#each found?.entries ?? [] as e (e)}
-    {@const w = wordsOf(e, (id) => stationName(stations, id))}
+    {const w = $derived(wordsOf(e, (id) => stationName(stations, id)))}
     <article>
       <time class="quiet figures" datetime={e.at}>{dayOf(e.at)} {hourOf(e.at, true)}</time>
       <span>{w.who}</span>

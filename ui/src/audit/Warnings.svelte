@@ -13,7 +13,7 @@
 <p class="quiet">{say('roll.earlier.kept')}</p>
 {#await client.get<WarningList>('/v1/warnings') then { warnings }}
   {#each warnings.filter((w) => w.tally) as w (w.id)}
-    {@const name = `${w.terms.drill ? say('app.drill') : ''} ${warningHeadline(w)}`.trim()}
+    {const name = $derived(`${w.terms.drill ? say('app.drill') : ''} ${warningHeadline(w)}`.trim())}
     <h2><button type="button" class="plain" aria-expanded={opened === w.id} onclick={() => (opened = opened === w.id ? '' : w.id)}>{minuteWords(w.issued_at)} {name}</button></h2>
     {#await opened === w.id ? client.get<WarningRoll>(`/v1/warnings/${w.id}/roll`) : undefined then roll}
       {#each roll?.changes ?? [] as c, k (k)}<p>{c[chosen.language]}</p>{/each}

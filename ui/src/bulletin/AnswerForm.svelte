@@ -82,7 +82,7 @@
       </label>
       <button type="button" class="act" disabled={!words.trim()} onclick={check}>{say('proposal.release')}</button>
     {/if}
-    <button type="button" class:act={secret} onclick={answerPrivately}>{others ? say('proposal.privately.all', { n: others + 1 }) : say('proposal.privately')}</button>
+    <button type="button" class={{ act: secret }} onclick={answerPrivately}>{others ? say('proposal.privately.all', { n: others + 1 }) : say('proposal.privately')}</button>
   </form>
 {/if}
 

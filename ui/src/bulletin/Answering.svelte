@@ -24,7 +24,7 @@
   {#if sent && (waits || sent.state === 'refused')}<SentMark item={sent} />{/if}
   {#if i.may?.includes('published') && !waits}
     {#if atDesk && !unfolded}
-      <button type="button" class:act={!i.in_village} onclick={() => (unfolded = true)}>{say('proposal.work')}</button>
+      <button type="button" class={{ act: !i.in_village }} onclick={() => (unfolded = true)}>{say('proposal.work')}</button>
     {:else}
       <AnswerForm {desk} incident={i} />
     {/if}

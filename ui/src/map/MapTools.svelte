@@ -29,7 +29,7 @@
   </div>
 {/if}
 {#if zoom}
-  <div class="zoom" class:second={all}>
+  <div class={['zoom', { second: all }]}>
     <button type="button" class="icon" aria-label="+" onclick={() => zoom(1)}>＋</button>
     <button type="button" class="icon" aria-label="−" onclick={() => zoom(-1)}>－</button>
   </div>

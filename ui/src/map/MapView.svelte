@@ -354,7 +354,7 @@
   });
 </script>
 
-<section class="frame" class:still aria-label={label ?? say(picking ? 'where.map.label' : 'map.label')}>
+<section class={['frame', { still }]} aria-label={label ?? say(picking ? 'where.map.label' : 'map.label')}>
   <div bind:this={box} class="map" lang={chosen.language === 'zh' ? 'zh-CN' : 'en'}></div>
   {#if route}<p class="way">{route}</p>{/if}
   {#if !still}

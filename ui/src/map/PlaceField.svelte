@@ -131,7 +131,7 @@
       {/each}
     </div>
   </div>
-  <p id="{id}-chosen" class:quiet={!chosenWords} class:chosen={chosenWords} aria-live="polite">{chosenWords ? say('where.chosen', { place: chosenWords }) : say(unplaced ?? 'where.missing')}</p>
+  <p id="{id}-chosen" class={{ quiet: !chosenWords, chosen: chosenWords }} aria-live="polite">{chosenWords ? say('where.chosen', { place: chosenWords }) : say(unplaced ?? 'where.missing')}</p>
   {#if mapOpen}
     <div class="map"><CountyMap {county} incidents={[]} picking pin={pointOf(place)} tap={pin} select={() => undefined} /></div>
   {/if}

@@ -25,7 +25,7 @@
   });
 </script>
 
-<div class="bar {kind}" class:one={bars} class:waits class:held={bars?.held} {role} aria-label={label}>
+<div class={['bar', kind, { one: bars, waits, held: bars?.held }]} {role} aria-label={label}>
   {@render children()}
   {#if others > 0}<button type="button" class="next" aria-label={say('bar.next', { n: others })} onclick={() => bars?.next()}>+{others}</button>{/if}
 </div>

@@ -58,14 +58,14 @@
 </script>
 
 {#snippet connection()}
-  <p class="seen" class:listening role="status">{listening ? '✓' : '…'} {say(listening ? 'bell.listening' : 'bell.listening.not')}</p>
+  <p class={['seen', { listening }]} role="status">{listening ? '✓' : '…'} {say(listening ? 'bell.listening' : 'bell.listening.not')}</p>
 {/snippet}
 
 <div class="setup">
   {#if without}
     {#if alarms}<p><strong>{say(`bell.no.${without}`)}</strong></p>{/if}
     <p>{say('bell.asked.no')}</p>
-    {#if alarms && bell.view}<p class:notice={!bell.view.has_number}>{say(bell.view.has_number ? 'bell.number' : 'bell.number.none')}</p>{/if}
+    {#if alarms && bell.view}<p class={{ notice: !bell.view.has_number }}>{say(bell.view.has_number ? 'bell.number' : 'bell.number.none')}</p>{/if}
     <button type="button" class="act" onclick={done}>{say('app.ok')}</button>
   {:else}
     <h2 tabindex="-1" bind:this={heading}><span class="quiet figures">{steps.indexOf(step) + 1}/{steps.length}</span> {say(`bell.step.${step}`)}</h2>
@@ -81,7 +81,7 @@
         <button type="button" disabled={bell.busy} onclick={() => void bell.makeAddress()}>{say('bell.link.anew')}</button>
       {/if}
       {@render connection()}
-      <button type="button" class:act={listening} onclick={() => go('settings')}>{say('enrol.next')}</button>
+      <button type="button" class={{ act: listening }} onclick={() => go('settings')}>{say('enrol.next')}</button>
     {:else if step === 'settings'}
       <BellSettings {alarms} />
       <button type="button" class="act" onclick={() => go('test')}>{say('bell.settings.done')}</button>
@@ -97,7 +97,7 @@
     <Trouble said={bell.trouble} />
     <div class="foot">
       {#if before}<button type="button" class="plain" onclick={() => go(before)}>{say('bell.back')}</button>{/if}
-      <button type="button" class:plain={step !== 'test'} onclick={done}>{say(step === 'test' ? 'bell.done' : 'ready.later')}</button>
+      <button type="button" class={{ plain: step !== 'test' }} onclick={done}>{say(step === 'test' ? 'bell.done' : 'ready.later')}</button>
     </div>
   {/if}
 </div>

@@ -5,7 +5,7 @@
   const { number, label = 'desk.caller.call', large = false }: { number: string; large?: boolean; label?: 'desk.caller.call' | 'desk.responder.call' } = $props();
 </script>
 
-<a class:large href="tel:{number.replace(/[^+\d]/g, '')}">{say(label, { number })}</a>
+<a class={{ large }} href="tel:{number.replace(/[^+\d]/g, '')}">{say(label, { number })}</a>
 
 <style>
   a {

@@ -47,11 +47,11 @@
 {/snippet}
 
 {#each channels as { i, messages } (i.id)}
-  {@const unread = attention.unread(messages)}
-  {@const orders = unread.filter((m) => m.kind === 'announced')}
-  {@const rest = unread.filter((m) => m.kind !== 'announced')}
-  {@const order = lastOf(orders)}
-  {@const m = lastOf(rest)}
+  {const unread = $derived(attention.unread(messages))}
+  {const orders = $derived(unread.filter((m) => m.kind === 'announced'))}
+  {const rest = $derived(unread.filter((m) => m.kind !== 'announced'))}
+  {const order = $derived(lastOf(orders))}
+  {const m = $derived(lastOf(rest))}
   {#if order}
     <Bar kind="order" rank="order" label={say('channel.by.announced', { who: speakerWords(order, me) })}>
       <button type="button" class="plain opens quiet" onclick={() => open(i.id)}>

@@ -16,7 +16,7 @@
   <section class="card" aria-label={say('checkin.others')}>
     <ul>
       {#each others as c (`${c.incident}/${c.person}`)}
-        {@const words = { person: desk.county.nameOf(c.person, c.name), time: hourOf(c.until) }}
+        {const words = $derived({ person: desk.county.nameOf(c.person, c.name), time: hourOf(c.until) })}
         <li>
           {#if c.missed}<strong>{say('checkin.row.missed', words)}</strong>
           {:else if Date.parse(c.until) < clock.now}<strong>{say('checkin.row.over', words)}</strong>

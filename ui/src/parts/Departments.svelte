@@ -18,7 +18,7 @@
 
 <ul aria-label={say('refer.title')}>
   {#each list as d, k (k)}
-    <li class:past={d.past || d.step === 'returned'}>
+    <li class={{ past: d.past || d.step === 'returned' }}>
       <strong>{roleName(d.department)}</strong>
       {#if several && !d.past && d.step !== 'returned'}<span class="quiet">{say(d.leads ? 'refer.leads' : 'refer.assists')}</span>{/if}
       <span>{d.past ? say('refer.past') : d.withdrawn ? say('refer.withdrawn') : say(`refer.step.${d.unstaffed ? 'unstaffed' : (d.step ?? 'none')}`)}</span>

@@ -55,7 +55,7 @@
 <svelte:window onkeydown={astray} />
 
 <div class="shade">
-  <div bind:this={box} class="box" class:wide role="dialog" aria-modal="true" aria-labelledby={id} tabindex="-1" onkeydown={keydown}>
+  <div bind:this={box} class={['box', { wide }]} role="dialog" aria-modal="true" aria-labelledby={id} tabindex="-1" onkeydown={keydown}>
     <div class="head">
       <h2 {id}>{title}</h2>
       <button type="button" class="plain" aria-label={say('app.close')} onclick={close}>✕</button>

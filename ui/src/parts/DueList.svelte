@@ -16,7 +16,7 @@
 <ul>
   {#each list as d (d.incident + d.task + (d.step ?? '') + d.at)}
     <li>
-      <button type="button" class:late={d.overdue} onclick={() => select(d.incident)}>
+      <button type="button" class={{ late: d.overdue }} onclick={() => select(d.incident)}>
         <span>
           <strong>{sayName('task', d.task)}{step(d) ? `: ${step(d)}` : ''}</strong>
           {#if d.overdue}<span class="tag">{say('due.late')}</span>{/if}

@@ -44,7 +44,7 @@
   </div>
 {/if}
 {#if open}
-  {@const { q, options } = open}
+  {const { q, options } = $derived(open)}
   {#key q.id}
     <fieldset>
       <legend>{q.name[chosen.language]}</legend>

@@ -7,7 +7,7 @@
   const { fix }: { fix: Fix } = $props();
 </script>
 
-<small class:doubtful={!isGood(fix, clock.now)}>{fixWords(fix, clock.now)}</small>
+<small class={{ doubtful: !isGood(fix, clock.now) }}>{fixWords(fix, clock.now)}</small>
 
 <style>
   small {

@@ -20,7 +20,7 @@
     {:else}
       <circle cx="12" cy="12" r="7" class="open" />
     {/if}
-    <text x="12" y={grade === 2 ? 19.5 : grade === 1 ? 18.5 : 16.5} class:large={grade === 1}>{numerals[grade]}</text>
+    <text x="12" y={grade === 2 ? 19.5 : grade === 1 ? 18.5 : 16.5} class={{ large: grade === 1 }}>{numerals[grade]}</text>
   </svg>
   {#if word}<span aria-hidden="true">{name}</span>{/if}
 </span>

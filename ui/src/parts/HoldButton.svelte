@@ -64,8 +64,7 @@
 
 <button
   type="button"
-  class="hold"
-  class:holding={by !== undefined}
+  class={['hold', { holding: by !== undefined }]}
   onpointerdown={down}
   onkeydown={keydown}
   oncontextmenu={(e) => e.preventDefault()}

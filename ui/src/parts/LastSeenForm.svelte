@@ -33,6 +33,7 @@
   let just = $state(witness && !v.at);
 
   const days = $derived(periodsAt(clock.now));
+  const limits = $derived(timeLimits(clock.now));
   const title = $derived.by(() => {
     if (just) return say('receipt.seen');
     if (v.at) return say('lastseen.where', { time: sinceWords(v.at, clock.now) });
@@ -73,7 +74,7 @@
     </div>
   {:else if within === 'exact'}
     <div class="typed">
-      <label>{say('lastseen.exact')}<input type="datetime-local" bind:value={v.exact} required {...timeLimits(clock.now)} /></label>
+      <label>{say('lastseen.exact')}<input type="datetime-local" bind:value={v.exact} required min={limits.min} max={limits.max} /></label>
       <button type="submit" class="act">{say('lastseen.next')}</button>
     </div>
   {:else if within}

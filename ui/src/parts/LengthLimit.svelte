@@ -15,7 +15,7 @@
   $effect(() => (mark?.previousElementSibling as HTMLInputElement | null | undefined)?.setCustomValidity(excess));
 </script>
 
-<small bind:this={mark} class:far={n < most * near} class:over={excess}>{n < most * near ? '' : excess || say('length.count', { n, most })}</small>
+<small bind:this={mark} class={{ far: n < most * near, over: excess }}>{n < most * near ? '' : excess || say('length.count', { n, most })}</small>
 
 <style>
   small {

@@ -24,10 +24,10 @@
 />
 
 <div bind:this={box} class="menu">
-  <button bind:this={button} type="button" class="plain" class:icon aria-label={icon ? label : undefined} title={icon ? label : undefined} aria-expanded={open} onclick={() => (open = !open)}>
+  <button bind:this={button} type="button" class={['plain', { icon }]} aria-label={icon ? label : undefined} title={icon ? label : undefined} aria-expanded={open} onclick={() => (open = !open)}>
     {#if icon}{@render icon()}{:else}{label}{/if}
   </button>
-  {#if open}<div bind:this={panel} class="panel" class:up role="group" aria-label={label}>{@render children()}</div>{/if}
+  {#if open}<div bind:this={panel} class={['panel', { up }]} role="group" aria-label={label}>{@render children()}</div>{/if}
 </div>
 
 <style>

@@ -50,13 +50,13 @@
 </script>
 
 {#if to.open}
-  <form class:wide={takesPhoto} onsubmit={submit} aria-label={to.name}>
+  <form class={{ wide: takesPhoto }} onsubmit={submit} aria-label={to.name}>
     <input bind:value={draft.value.words} autocomplete="off" aria-label={to.name} aria-describedby={id} placeholder={to.readers} /><LengthLimit text={draft.value.words} most={to.kind === 'note' ? 1000 : 500} />
     {#if takesPhoto}<PhotoInput bind:photo small />{/if}
     {#if desk.county.knows(formatVoice)}<VoiceInput bind:voice small />{/if}
     {#if begun}<button type="submit">{say('desk.say.send')}</button>{/if}
   </form>
-  <p {id} class:hidden={!warns}>{to.caution || to.readers}</p>
+  <p {id} class={{ hidden: !warns }}>{to.caution || to.readers}</p>
 {:else if begun}
   <div class="notice" role="alert">
     <span>{say('talk.unsent')} <strong>{words}</strong></span>

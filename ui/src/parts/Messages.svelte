@@ -53,7 +53,7 @@
   }
 </script>
 
-<section class:phone={desk.page === 'patrol'} aria-label={say('messages.title')}>
+<section class={{ phone: desk.page === 'patrol' }} aria-label={say('messages.title')}>
   <MessageList bind:this={list} {desk} incident={i}>
     {#each i.conversations ?? [] as c (c.report)}<ReporterLine {desk} incident={i} conversation={c} write={() => void write(`talk.words.${c.report}`)} />{/each}
   </MessageList>

@@ -26,7 +26,7 @@
 </script>
 
 {#each desk.notices as n (n.id)}
-  {@const of = desk.outbox.items.find((i) => i.event === n.id)}
+  {const of = $derived(desk.outbox.items.find((i) => i.event === n.id))}
   <Bar kind="stale" role="alert">
     <span>
       {say('dispatch.lost', { why: whyWords({ code: n.code, detail: n.reason, missing: n.missing ?? [] }, categoryOf(n.incident)) })}
@@ -49,7 +49,7 @@
   </Bar>
 {/each}
 {#each refused as i (i.id)}
-  {@const lost = i.problem?.lost}
+  {const lost = $derived(i.problem?.lost)}
   <Bar kind="stale" role="alert">
     <span>
       {say('kept.refused', { why: whyWords(i.problem, categoryOf(incidentOf(i.path))) })}

@@ -22,7 +22,7 @@
 </script>
 
 <div class="place">
-  <div class="bars" onpointerdowncapture={() => touches++} onkeydowncapture={() => touches++} {@attach (box) => into?.append(box)}>{@render children()}</div>
+  <div class="bars" role="presentation" onpointerdowncapture={() => touches++} onkeydowncapture={() => touches++} {@attach (box) => into?.append(box)}>{@render children()}</div>
 </div>
 
 <style>

@@ -29,7 +29,7 @@
 </script>
 
 {#if i.team?.whole && total}
-  {@const count = say('channel.confirmed', { n: confirmed.length, total })}
+  {const count = $derived(say('channel.confirmed', { n: confirmed.length, total }))}
   {#if confirmed.length}<button type="button" class="plain" aria-expanded={named} onclick={() => (named = !named)}>{count}</button>
   {:else}<span class="quiet">{count}</span>{/if}
 {/if}

@@ -15,7 +15,7 @@
   const maxBeside = 8;
 </script>
 
-<span class="chip {state}" class:wide class:long={name.length > maxBeside}>
+<span class={['chip', state, { wide, long: name.length > maxBeside }]}>
   <span class="face" aria-hidden="true">{first}</span>
   <span class="name">{title ? `${title} ${name}` : name}</span>
   {#if children}<span class="note">{@render children()}</span>{/if}

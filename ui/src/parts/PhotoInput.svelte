@@ -42,7 +42,7 @@
   }
 </script>
 
-<div class="photo" class:small class:chosen={url || aiming}>
+<div class={['photo', { small, chosen: url || aiming }]}>
   <input bind:this={input} type="file" accept="image/*" capture="environment" hidden={onBox} aria-label={say('photo.take')} onchange={chosen} />
   {#if aiming}
     <Camera done={taken} />

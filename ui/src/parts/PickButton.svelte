@@ -13,11 +13,11 @@
   }
 </script>
 
-<button type="button" class="pick" class:set={name} aria-haspopup="dialog" aria-label={name ? `${label} ${name}` : label} onclick={() => (open = true)}>{name ?? label} ›</button>
+<button type="button" class={['pick', { set: name }]} aria-haspopup="dialog" aria-label={name ? `${label} ${name}` : label} onclick={() => (open = true)}>{name ?? label} ›</button>
 {#if open}
   <Dialog title={label} close={() => (open = false)} wide>
     <div>
-      {#each options as o (o.id)}<button type="button" class:set={o.id === chosen} aria-pressed={o.id === chosen} onclick={() => take(o.id)}>{o.name}</button>{/each}
+      {#each options as o (o.id)}<button type="button" class={{ set: o.id === chosen }} aria-pressed={o.id === chosen} onclick={() => take(o.id)}>{o.name}</button>{/each}
     </div>
   </Dialog>
 {/if}

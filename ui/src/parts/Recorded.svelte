@@ -5,7 +5,7 @@
   const { lost = false }: { lost?: boolean } = $props();
 </script>
 
-<span class="mark" class:lost>
+<span class={['mark', { lost }]}>
   <svg viewBox="0 0 16 16" aria-hidden="true">
     {#if lost}
       <path d="M3 3l10 10M13 3 3 13" />

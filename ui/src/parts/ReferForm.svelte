@@ -39,7 +39,7 @@
   <p class="quiet" id="which">{say('refer.which')}</p>
   <div role="group" aria-labelledby="which">
     {#each departments() as d, n (d.id)}
-      {@const empty = unstaffed.includes(d.id)}
+      {const empty = $derived(unstaffed.includes(d.id))}
       <button type="button" disabled={empty || waits(d.id)} onclick={(e) => e.currentTarget.form?.reportValidity() && refer(d.id)} data-first={n ? undefined : ''}>
         {d.name[chosen.language]}{#if empty}<small>{say('refer.unstaffed')}</small>{/if}
       </button>

@@ -66,7 +66,7 @@
 <svelte:window onpointerdowncapture={() => (unnoticed = false)} onkeydowncapture={() => (unnoticed = false)} />
 
 {#if pageDesks.desk}
-  {@const desk = pageDesks.desk}
+  {const desk = $derived(pageDesks.desk)}
   {@render children(pageDesks.desk, pageDesks)}
   {#if pageDesks.desk.changing}<ChangePerson {pageDesks} desk={pageDesks.desk} />{/if}
   <IdleLock session={desk.session} base={() => desk.feed.base} spared={mustStayOpen(desk)} enter={(...given) => pageDesks.change(desk, ...given)} />

@@ -26,7 +26,7 @@
   });
 </script>
 
-<span class="mark" class:bad={item.state === 'refused' || (late && item.state === 'saved')} role="status">
+<span class={['mark', { bad: item.state === 'refused' || (late && item.state === 'saved') }]} role="status">
   {words}
   {#if item.photo && item.state !== 'refused'}· {say('photo.waits')}{/if}
   {#if item.voice && item.state !== 'refused'}· {say('voice.waits')}{/if}

@@ -6,6 +6,7 @@
 </script>
 
 <!-- It appears under the finger: a double touch on the answer before it must not keep the police away. -->
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
 <fieldset onclickcapture={(e) => e.detail > 1 && e.preventDefault()}>
   <legend>{say('still.ask')}</legend>
   <label class="choice"><input type="radio" bind:group={over} value={false} />{say('still.now')}</label>

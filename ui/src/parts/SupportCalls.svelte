@@ -25,12 +25,12 @@
 </script>
 
 {#each calls as s (s.by)}
-  {@const person = desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by))}
-  {@const number = s.phone ?? desk.county.person(s.by)?.phone}
+  {const person = $derived(desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by)))}
+  {const number = $derived(s.phone ?? desk.county.person(s.by)?.phone)}
   {#if s.fine}
     <p class="fine" role="status">✓ {say(endWords(s), { person, time: hourOf(s.fine) })}</p>
   {:else}
-    {@const title = say(s.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person })}
+    {const title = $derived(say(s.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person }))}
     <section class="card" aria-label={title}>
       <p><strong class="title">{title}</strong> <span class="figures">{hourOf(s.at)} {#if clock.known}· {agoWords(s.at, clock.now)}{/if}</span></p>
       {#if s.words}<p><Written text={s.words} /></p>{/if}
@@ -45,7 +45,7 @@
     </section>
   {/if}
 {/each}
-{#if i.mine?.helps && !i.support}<p class:fine={i.mine.helps.fine} role="status"><strong>{say(i.mine.helps.fine ? 'checkin.fine.why' : 'support.task')}</strong></p>
+{#if i.mine?.helps && !i.support}<p class={{ fine: i.mine.helps.fine }} role="status"><strong>{say(i.mine.helps.fine ? 'checkin.fine.why' : 'support.task')}</strong></p>
 {:else if i.mine?.said_fine && !i.mine.support && !isClosed(i)}<p class="fine" role="status">✓ {say('checkin.fine.own', { time: hourOf(i.mine.said_fine) })}</p>{/if}
 
 <style>

@@ -26,7 +26,7 @@
 
 <div class="tabs" role="tablist">
   {#each tabs as tab, k (tab.id)}
-    {@const selected = tab.id === open}
+    {const selected = $derived(tab.id === open)}
     <button bind:this={buttons[k]} type="button" role="tab" id="{name}-{tab.id}" aria-selected={selected} tabindex={selected ? 0 : -1} onclick={() => (open = tab.id)} onkeydown={(e) => keydown(e, k)}>
       {tab.title}
       {#if tab.news}<span class="news figures">{tab.news}</span>{/if}

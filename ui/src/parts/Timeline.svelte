@@ -58,15 +58,15 @@
 
 <ol>
   {#each newest as l, k (l.event)}
-    {@const detail = lineDetail(l, county.gridName, categories.get(l.event), (p) => exactWords(p, county))}
-    {@const sector = sectors.find((s) => s.id === l.body?.['sector'])}
+    {const detail = $derived(lineDetail(l, county.gridName, categories.get(l.event), (p) => exactWords(p, county)))}
+    {const sector = $derived(sectors.find((s) => s.id === l.body?.['sector']))}
     {#each askedAfter(k) as a (a.now.at)}
       <li>
         <time class="figures quiet" datetime={a.now.at}>{when(a.now.at, clock.now)}</time>
         <p>{turnWords(a)}</p>
       </li>
     {/each}
-    <li class:lost={!counts(l)}>
+    <li class={{ lost: !counts(l) }}>
       <time class="figures quiet" datetime={l.told_at} title="{county.stationName(l.station)}{l.index ? ` #${l.index}` : ''}">{when(l.told_at, clock.now)}</time>
       <div>
         <p><span class="what">{lineWords(l, personName, (id) => cellName(county.cells, id), county?.skills)}</span> <span class="quiet">{l.by ? personName(l.by) : say('name.automatic')}</span></p>

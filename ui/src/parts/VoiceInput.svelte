@@ -123,7 +123,7 @@
 
 <svelte:window onpointerup={up} onpointercancel={up} />
 
-<div class="voice" class:small class:chosen={url && doing === 'idle'}>
+<div class={['voice', { small, chosen: url && doing === 'idle' }]}>
   <input bind:this={input} type="file" accept="audio/*" capture hidden={Recorder.possible && trouble !== 'voice.refused'} aria-label={say('voice.file')} onchange={chosen} />
   {#if url && doing === 'idle'}
     <Played {url} />
@@ -132,8 +132,8 @@
       <button type="button" onclick={() => (voice = undefined)}>{say('voice.drop')}</button>
     </div>
   {:else}
-    {@const bare = small && doing === 'idle'}
-    <button type="button" class:on={doing === 'recording'} class:plain={bare} class:bare aria-label={bare ? say('voice.say') : undefined} title={bare ? say('voice.say') : undefined} disabled={doing === 'reading'} onpointerdown={down} onclick={click} oncontextmenu={(e) => e.preventDefault()}>
+    {const bare = $derived(small && doing === 'idle')}
+    <button type="button" class={{ on: doing === 'recording', plain: bare, bare }} aria-label={bare ? say('voice.say') : undefined} title={bare ? say('voice.say') : undefined} disabled={doing === 'reading'} onpointerdown={down} onclick={click} oncontextmenu={(e) => e.preventDefault()}>
       <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M12 15a3.5 3.5 0 0 0 3.5-3.5v-6a3.5 3.5 0 0 0-7 0v6A3.5 3.5 0 0 0 12 15Zm6-3.5a6 6 0 0 1-12 0M12 17.5V21" /></svg>
       {#if doing === 'recording'}
         {say('voice.stop')} <span class="figures">{say('voice.seconds', { n: seconds })}</span>

@@ -10,7 +10,7 @@
   const more = $derived(full ? all.filter((other) => other.id !== w.id && other.state === 'open').length : 0);
 </script>
 
-<button type="button" class="tile warning warned-{w.terms.level}" class:open={w.state === 'open'} class:full onclick={open}>
+<button type="button" class={['tile warning', `warned-${w.terms.level}`, { open: w.state === 'open', full }]} onclick={open}>
   <span class="head">{#if w.terms.drill}<DrillMark />{/if}<strong>{warningHeadline(w)}</strong> {more ? `+${more}` : ''} {full ? say('warned.whole') : ''} ›</span>
   {#if w.state === 'open'}
     <span class="advice">{adviceWords(w.terms)}</span>

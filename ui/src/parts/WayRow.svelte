@@ -59,13 +59,13 @@
 </script>
 
 {#if i.may?.includes('way_given')}
-  <div class:reporter role="group" aria-label={say('kind.way_given')}>
+  <div class={{ reporter }} role="group" aria-label={say('kind.way_given')}>
     <p tabindex="-1" bind:this={question}>
       <strong>{step !== 'done' ? say(`way.ask.${step}`) : way ? wayWords(way) || say('way.unknown') : say('way.ask')}</strong>
       {#if last && last.state !== 'taken'}<SentMark item={last} />{/if}
     </p>
     {#if step === 'done'}
-      <button type="button" class:plain={!reporter} onclick={() => go('travel')}>{say(way ? 'way.change' : 'way.add')}</button>
+      <button type="button" class={{ plain: !reporter }} onclick={() => go('travel')}>{say(way ? 'way.change' : 'way.add')}</button>
     {:else}
       {#each step === 'travel' ? travels : headings as choice (choice)}
         <button type="button" onclick={(e) => answer(e, choice)}>{step === 'travel' ? travelWords(choice) : headingWords(choice)}</button>

@@ -50,12 +50,12 @@
         {:else if own}<strong>{say('team.leader.you')}</strong>
         {:else}<span class="quiet">{say('team.leader')}</span> <strong>{nameOf(leader)}</strong> {#if leader.name && leader.role}<span class="quiet">{roleName(leader.role)}</span>{/if}{/if}
       </p>
-      {#if decides && !own}<button type="button" class:plain={leader} onclick={take}>{say('team.take')}</button>{/if}
+      {#if decides && !own}<button type="button" class={{ plain: leader }} onclick={take}>{say('team.take')}</button>{/if}
       {#if decides && directs(i) && (leader || others.length)}<button type="button" class="plain" onclick={() => (asking = { what: 'hand', of: i })}>{say('team.hand')}</button>{/if}
       {#if !meeting && directs(i)}<button type="button" class="plain" onclick={() => (placing = true)}>{say('team.meeting.set')}</button>{/if}
     </div>
     {#if meeting}
-      {@const [where, far] = whereParts(desk, meeting, exactWords(meeting, desk.county))}
+      {const [where, far] = $derived(whereParts(desk, meeting, exactWords(meeting, desk.county)))}
       <div class="row">
         <p><span class="quiet">{say('team.meeting')}</span> <strong>{where}</strong> {#if far}<small>{far}</small>{/if}</p>
         {#if directs(i)}<button type="button" class="plain" aria-label={say('team.meeting.move.label')} onclick={() => (placing = true)}>{say('team.meeting.move')}</button>{/if}

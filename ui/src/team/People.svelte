@@ -26,18 +26,18 @@
 </script>
 
 {#snippet row(p: Participant)}
-  {@const fix = p.state === 'en_route' ? desk.county.positions.get(p.person) : undefined}
+  {const fix = $derived(p.state === 'en_route' ? desk.county.positions.get(p.person) : undefined)}
   <span class="face {p.state}" aria-hidden="true">{Array.from(p.name.trim())[0] ?? ''}</span>
   <span class="words">
     <span><strong>{p.name}</strong> {#if p.office}<span class="quiet">{p.office}</span>{/if}</span>
-    <span class="quiet" class:calls={p.state === 'support'}>{p.doing} {#if fix && !isGood(fix, clock.now)}<FixNote {fix} />{/if}</span>
+    <span class={['quiet', { calls: p.state === 'support' }]}>{p.doing} {#if fix && !isGood(fix, clock.now)}<FixNote {fix} />{/if}</span>
     {@render detail?.(p)}
   </span>
 {/snippet}
 
 <!-- It scrolls, so keys have to reach it. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="frame" class:phone tabindex="0">
+<div class={['frame', { phone }]} tabindex="0">
   {#if blind}<p class="notice" role="note">{say('desk.responder.blind', { n: blind })}</p>{/if}
   {#if people.length}
     <ul aria-label={say('dispatch.answers')}>
@@ -45,7 +45,7 @@
         <li>
           {@render row(p)}
           {#if !detail}
-            {@const match = matches.find((m) => m.person === p.person)}
+            {const match = $derived(matches.find((m) => m.person === p.person))}
             {#if match}<GiveSector {desk} incident={i.id} {match} label={say('team.give', { name: match.sector.name })} />{/if}
             {#if p.phone && p.person !== desk.session.person?.id}<a href="tel:{p.phone}" aria-label="{say('team.ring')} {p.name}">{say('team.ring')}</a>{/if}
           {/if}

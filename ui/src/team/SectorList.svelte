@@ -36,8 +36,8 @@
 
 <ul aria-label={say('team.list')}>
   {#each rows as { sector, state, words } (sector.id)}
-    {@const match = matches.find((m) => m.sector.id === sector.id)}
-    <li class:wide={match ?? sector.given_to}>
+    {const match = $derived(matches.find((m) => m.sector.id === sector.id))}
+    <li class={{ wide: match ?? sector.given_to }}>
       <button type="button" class="plain" aria-pressed={sector.id === map.chosen?.id} onclick={() => choose(sector)}>
         <strong>{say('team.sector', { name: sector.name })}</strong> <span class={state}>{words}</span>
       </button>

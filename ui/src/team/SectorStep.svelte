@@ -36,7 +36,7 @@
   </p>
 {/if}
 <!-- Never disabled: it would lose the focus between two steps. -->
-<button type="button" class={size} class:act={sector} class:idle={!sector} aria-disabled={searcher.settling || !sector} onclick={go}>{#if sector}{say(next)}{:else}<small>{say(next)}</small>{/if}</button>
+<button type="button" class={[size, { act: sector, idle: !sector }]} aria-disabled={searcher.settling || !sector} onclick={go}>{#if sector}{say(next)}{:else}<small>{say(next)}</small>{/if}</button>
 
 <style>
   strong {

@@ -16,7 +16,7 @@
 </script>
 
 {#each led as i (i.id)}
-  {@const open = i.id === opened ? undefined : () => show(i.id)}
+  {const open = $derived(i.id === opened ? undefined : () => show(i.id))}
   <LeadBar {desk} incident={i} {open} />
   {#if phone}<SectorBar {desk} incident={i} {open} />{/if}
 {/each}

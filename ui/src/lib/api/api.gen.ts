@@ -206,7 +206,7 @@ export type Action =
       saw?: string;
     }
   | {
-      card?: Card1;
+      card?: Card;
       /**
        * a category of GET /v1/rules; absent: it stays
        */
@@ -1124,6 +1124,49 @@ export type Action =
        */
       saw?: string;
     };
+export type PlaceForm = (
+  | {
+      lat?: never;
+    }
+  | {
+      /**
+       * WGS-84 degrees; requires lat
+       */
+      lon: number;
+    }
+) &
+  (
+    | {
+        lon?: never;
+      }
+    | {
+        /**
+         * WGS-84 degrees; requires lon
+         */
+        lat: number;
+      }
+  ) & {
+    /**
+     * a grid of GET /v1/grids, instead of lon and lat
+     */
+    grid?: string;
+    /**
+     * WGS-84 degrees; requires lon
+     */
+    lat?: number;
+    /**
+     * WGS-84 degrees; requires lat
+     */
+    lon?: number;
+    /**
+     * uncertainty in metres
+     */
+    radius?: number;
+    /**
+     * description of the place
+     */
+    words?: string;
+  };
 export type ClientFrame = HelloFrame | PositionFrame | DutyFrame | ReceiptFrame | PingFrame;
 export type ServerFrame =
   | WelcomeFrame
@@ -1146,6 +1189,9 @@ export type ServerFrame =
   | ErrorFrame
   | PongFrame;
 
+export interface Api {
+  [k: string]: never;
+}
 export interface AccessLineView {
   at: string;
   /**
@@ -1239,35 +1285,7 @@ export interface Point {
   lat: number;
   lon: number;
 }
-export interface PlaceForm {
-  /**
-   * a grid of GET /v1/grids, instead of lon and lat
-   */
-  grid?: string;
-  /**
-   * WGS-84 degrees; requires lon
-   */
-  lat?: number;
-  /**
-   * WGS-84 degrees; requires lat
-   */
-  lon?: number;
-  /**
-   * uncertainty in metres
-   */
-  radius?: number;
-  /**
-   * description of the place
-   */
-  words?: string;
-}
 export interface Card {
-  do?: string;
-  dont?: string;
-  photo?: string;
-  what: string;
-}
-export interface Card1 {
   do?: string;
   dont?: string;
   photo?: string;
@@ -1297,7 +1315,6 @@ export interface AddKeyRequest {
 }
 export interface AddPersonRequest {
   /**
-   * @minItems 1
    * @maxItems 32
    */
   grants: [Grant, ...Grant[]];
@@ -3704,8 +3721,6 @@ export interface ChangeCellRequest {
   cell: string;
   /**
    * stations that start the record of a new cell; absent: the most stable ones
-   *
-   * @maxItems 7
    */
   founders?:
     | []
@@ -3742,7 +3757,6 @@ export interface ChangePeopleRequest {
    */
   pass_over?: string[];
   /**
-   * @minItems 1
    * @maxItems 5000
    */
   people: [PersonForm, ...PersonForm[]];
@@ -4818,9 +4832,6 @@ export interface FormerPerson {
 export interface GoOnRequest {
   /**
    * of the held costs that came with the candidates; others are ignored
-   *
-   * @minItems 1
-   * @maxItems 3
    */
   ways:
     | ['sms' | 'call' | 'line']
@@ -6471,9 +6482,6 @@ export interface MapView {
   before?: MapView;
   /**
    * west, south, east, north in degrees
-   *
-   * @minItems 4
-   * @maxItems 4
    */
   bounds: [number, number, number, number];
   by: string;
@@ -7368,8 +7376,6 @@ export interface PrintSlipsRequest {
   days?: number;
   /**
    * of GET /v1/slips, at most 5000
-   *
-   * @minItems 1
    */
   people: [string, ...string[]];
   /**
@@ -7946,9 +7952,7 @@ export interface SecurityKeyResponse {
   /**
    * options for the browser
    */
-  public_key: {
-    [k: string]: unknown;
-  };
+  public_key: unknown;
 }
 export interface WelcomeFrame {
   /**
@@ -8389,7 +8393,6 @@ export interface Submitted {
 }
 export interface SurplusRequest {
   /**
-   * @minItems 1
    * @maxItems 1000
    */
   people: [string, ...string[]];
@@ -8688,9 +8691,6 @@ export interface VisitRequest {
   visit: string;
 }
 export interface VoidSlipsRequest {
-  /**
-   * @minItems 1
-   */
   people: [string, ...string[]];
 }
 export interface VoidSlipsResponse {

@@ -35,4 +35,5 @@ it('deletes pieces of other maps, and the least recently used ones', async () =>
   await expect(again.read(0, 10)).rejects.toThrow('cut off');
   expect((await again.read(630, 10)).byteLength).toBe(10);
   await expect(new Pieces('old', cutOff, 1000, 'sweep').read(0, 10)).rejects.toThrow('cut off');
+  await vi.waitFor(async () => expect(await store.count('pieces')).toBe(0));
 });

@@ -51,7 +51,7 @@ export function placeOfCode(hash: string): Place | undefined {
   const [, lon, lat] = /^(-?\d{1,3}(?:\.\d+)?),(-?\d{1,2}(?:\.\d+)?)$/.exec(of.get('at') ?? '') ?? [];
   const inside = lon !== undefined && lat !== undefined && Math.abs(Number(lon)) <= 180 && Math.abs(Number(lat)) <= 90;
   if (!words && !inside) return undefined;
-  return { ...(inside ? { lon: Number(lon), lat: Number(lat) } : {}), ...(words ? { words } : {}) };
+  return inside ? { lon: Number(lon), lat: Number(lat), ...(words ? { words } : {}) } : { words };
 }
 
 /** Whether phones can open a station at this address: browsers refuse them positions and cameras elsewhere. */

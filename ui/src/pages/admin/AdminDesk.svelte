@@ -82,7 +82,7 @@
 <svelte:window onfocus={reload} onhashchange={() => open(addressedPart())} />
 <svelte:document onvisibilitychange={reload} />
 
-<div class="admin" class:open={chosenID !== undefined}>
+<div class={['admin', { open: chosenID !== undefined }]}>
   <header>
     <h1>{say(part.title)}</h1>
     <span class="quiet">{session.person?.name}</span>

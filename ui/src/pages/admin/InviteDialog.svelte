@@ -33,7 +33,7 @@
   {#if invitation}
     <InvitationCard {invitation} desk={!phone && member.roles.some((r) => deskRoles.includes(r))} />
   {:else if trouble}
-    <p role="alert" class:asks={wantsProof}>{trouble}</p>
+    <p role="alert" class={{ asks: wantsProof }}>{trouble}</p>
     {#if wantsProof}<PasswordForm {login} button={say('enrol.next')} enter={async (...given) => void (invitation = await registry.inviteSelf(member.id, ...given))} />{/if}
   {:else}
     <p role="status">{say('app.loading')}</p>

@@ -15,7 +15,7 @@
 
 <ul>
   {#each all as one (one.id)}
-    <li><button type="button" class="tile" class:wrap class:low aria-pressed={one.id === chosen} onclick={() => choose(one.id)}>{@render row(one)}</button></li>
+    <li><button type="button" class={['tile', { wrap, low }]} aria-pressed={one.id === chosen} onclick={() => choose(one.id)}>{@render row(one)}</button></li>
   {/each}
 </ul>
 

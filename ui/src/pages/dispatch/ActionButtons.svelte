@@ -43,9 +43,11 @@
 {:else if needsNoCall(i)}
   <p class="quiet">{say('course.uncalled')}</p>
 {/if}
+<!-- The clicks are those of the buttons, which keys cause too. -->
+<!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
 <div class="row" role="group" aria-label={say('dispatch.actions')} onclickcapture={(e) => measure(e.currentTarget)}>
   {#each near as a (a.does)}
-    <button type="button" class:act={a.does === filled} aria-keyshortcuts={a.by && keyOf(a.by)} onclick={() => act(a.does)}>{say(a.word)}</button>
+    <button type="button" class={{ act: a.does === filled }} aria-keyshortcuts={a.by && keyOf(a.by)} onclick={() => act(a.does)}>{say(a.word)}</button>
   {/each}
   <Menu label={say('desk.more')} {up}>
     {#each more as a (a.does)}<button type="button" onclick={() => act(a.does)}>{say(a.word)} {#if a.by}<kbd>{keyOf(a.by)}</kbd>{/if}</button>{/each}

@@ -44,7 +44,7 @@
 </script>
 
 {#if first}
-  {@const i = first.incident}
+  {const i = $derived(first.incident)}
   <Bar kind="order" role="alert">
     <button type="button" class="plain" onclick={() => open(i.id)}>
       {#if i.drill}<DrillMark />{/if}

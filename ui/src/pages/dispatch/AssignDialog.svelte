@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Candidate, Candidates, Shown } from '../../lib/api/api';
+  import { withTick } from '../../lib/browser/ticks';
   import { Draft } from '../../lib/outbox/draft.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import Dialog from '../../parts/Dialog.svelte';
@@ -63,8 +64,8 @@
       {#each [ready, others] as group, k (k)}
         {#if k && group.length}<p class="quiet">{say('desk.send.others')}</p>{/if}
         {#each group as p (p.person)}
-          <label class="who" class:away={p.why} class:next={going.includes(p)}>
-            <input type="checkbox" bind:group={ticked} value={p.person} disabled={isBarred(p)} />
+          <label class={['who', { away: p.why, next: going.includes(p) }]}>
+            <input type="checkbox" bind:checked={() => ticked.includes(p.person), (on) => (ticked = withTick(people.map(({ person }) => person), ticked, p.person, on))} disabled={isBarred(p)} />
             <strong>{p.name}</strong>
             <span class="quiet about">{candidateWords(p, desk.county.skills, i)}</span>
             {#if p.fills}<span class="fills">{say('desk.send.fills')}</span>{/if}

@@ -2,6 +2,7 @@
   import { SvelteMap } from 'svelte/reactivity';
   import type { Shown } from '../../lib/api/api';
   import { factsOf } from '../../lib/api/earlier';
+  import { withTick } from '../../lib/browser/ticks';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import type { Item } from '../../lib/outbox/item';
   import Dialog from '../../parts/Dialog.svelte';
@@ -52,10 +53,10 @@
 <Dialog title={say('checks.title')} {close} wide>
   <ul>
     {#each rows as i (i.id)}
-      {@const [why, item] = [whyApart(i), sent.get(i.id)]}
+      {const [why, item] = $derived([whyApart(i), sent.get(i.id)])}
       <li>
         <label class="choice">
-          {#if !why && !item}<input type="checkbox" value={i.id} bind:group={ticked} />{/if}
+          {#if !why && !item}<input type="checkbox" bind:checked={() => ticked.includes(i.id), (on) => (ticked = withTick(free.map(({ id }) => id), ticked, i.id, on))} />{/if}
           <span><strong>{titleWords(desk, i)}</strong>{#if !i.sealed && !i.silent}<br /><Written text={i.note} />{/if}</span>
         </label>
         <div>

@@ -21,7 +21,7 @@
   }
 </script>
 
-<button type="button" class:act={first} {disabled} data-first={first ? '' : undefined} aria-keyshortcuts={hotkey?.toString()} onclick={press}>
+<button type="button" class={{ act: first }} {disabled} data-first={first ? '' : undefined} aria-keyshortcuts={hotkey?.toString()} onclick={press}>
   <span class="words">{label} <small>{@render children?.()}</small></span>
   {#if hotkey}<kbd aria-hidden="true">{hotkey}</kbd>{/if}
 </button>

@@ -167,7 +167,7 @@
   {#if !typed}
     <dl>
       {#each commands.filter((c) => c.takes) as c (c.id)}
-        {@const example = examples[c.id]}
+        {const example = $derived(examples[c.id])}
         <div><dt><kbd>{c.key}</kbd></dt><dd>{say(c.word)}{#if example}<span class="quiet"> {say(example)}</span>{/if}</dd></div>
       {/each}
     </dl>
@@ -175,7 +175,7 @@
   {#if rows.length}
     <ul id="options" role="listbox" aria-label={say('command.options')}>
       {#each people as p (p.person)}
-        <li id="option-{p.person}" role="option" aria-selected={first === p.person} aria-disabled={isBarred(p)} class:away={p.why} onpointerdown={() => (picked = p.person)}>
+        <li id="option-{p.person}" role="option" aria-selected={first === p.person} aria-disabled={isBarred(p)} class={{ away: p.why }} onpointerdown={() => (picked = p.person)}>
           <strong>{p.name}</strong>
           <span class="quiet about">{candidateWords(p, desk.county.skills, to)}</span>
           <HowFar candidate={p} />
@@ -186,7 +186,7 @@
       {/each}
     </ul>
   {/if}
-  <p class="said" class:trouble role="status">{trouble || hint}</p>
+  <p class={['said', { trouble }]} role="status">{trouble || hint}</p>
   <div class="typed">
     <span aria-hidden="true">:</span>
     <input

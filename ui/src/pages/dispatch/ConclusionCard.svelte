@@ -42,7 +42,7 @@
     {:else if c.ambulance}<button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'emergency_called', service: '120' })}>{say('kiosk.called.yes', { service: '120' })}</button>
     {:else if !takes}<button type="button" class="act" onclick={() => void desk.do(i.id, { kind: 'note', words: zh['answer.known'] })}>{say('app.ok')}</button>{/if}
     <!-- An alarm rings until it is taken, whatever else there is to do. -->
-    {#if takes && (onlyHeard || i.alarm.open)}<button type="button" class:act={onlyHeard} onclick={() => act('take')}>{say('dispatch.register')} <kbd>{keyOf('take')}</kbd></button>{/if}
+    {#if takes && (onlyHeard || i.alarm.open)}<button type="button" class={{ act: onlyHeard }} onclick={() => act('take')}>{say('dispatch.register')} <kbd>{keyOf('take')}</kbd></button>{/if}
     {#if keep}<button type="button" class="plain" onclick={() => decide(keep)}>{say(change ? 'answer.keep' : 'answer.keep.place')}</button>{/if}
   {/snippet}
 </StepCard>

@@ -21,7 +21,7 @@
 {#if i.claimed && !isClosed(i)}<p>{say('course.claimed', { code: codeWords(wordedAt(category, timeOfLast(i, (body) => body['done'])), i.claimed) })}</p>{/if}
 {#if i.appointment && !isClosed(i)}<p>{say('course.appointment', { time: spanWords(i.appointment.at, i.appointment.until, clock.now) })} <Written text={i.appointment.words} /></p>{/if}
 {#if i.wish && !isClosed(i)}
-  <p class:notice={i.appointment}>
+  <p class={{ notice: i.appointment }}>
     <Written text={say(i.appointment ? 'course.wish.move' : 'course.wish', { time: i.wish.words || spanWords(i.wish.at, i.wish.until, clock.now) })} />
   </p>
 {/if}
@@ -30,8 +30,8 @@
 {#if running.length && clock.known}
   <ul class="clocks" aria-label={say('course.clocks')}>
     {#each running as c (c.name)}
-      {@const rest = timeLeft(Date.parse(c.began) + c.limit * 1000, clock.now) ?? 0}
-      <li class:over={rest < 0}>
+      {const rest = $derived(timeLeft(Date.parse(c.began) + c.limit * 1000, clock.now) ?? 0)}
+      <li class={{ over: rest < 0 }}>
         <span>{sayName('clock', c.name)}</span>
         <strong class="figures">{say(rest < 0 ? 'clock.over' : 'clock.left', { age: ageWords(Math.abs(rest) / 1000) })}</strong>
       </li>

@@ -27,7 +27,7 @@
 
 {#if deliveries && (deliveries.people.length || i.alarm)}
   {#if over && called.length}
-    <p class:notice={unconfirmed.length} role="status">
+    <p class={{ notice: unconfirmed.length }} role="status">
       {unconfirmed.length ? say('delivery.unconfirmed', { n: unconfirmed.length }) : say('delivery.confirmed')}
     </p>
   {:else if unreached.length}
@@ -42,9 +42,9 @@
     </thead>
     <tbody>
       {#each deliveries.people as p (p.person)}
-        {@const toRing = over ? p.answer && unconfirmed.includes(p) : isSilent(p)}
-        {@const number = toRing ? county.person(p.person)?.phone : undefined}
-        <tr class:missing={reachOf(p) === 'missed' || unconfirmed.includes(p)}>
+        {const toRing = $derived(over ? p.answer && unconfirmed.includes(p) : isSilent(p))}
+        {const number = $derived(toRing ? county.person(p.person)?.phone : undefined)}
+        <tr class={{ missing: reachOf(p) === 'missed' || unconfirmed.includes(p) }}>
           <th scope="row">
             {county.nameOf(p.person)}
             {#if p.distance !== undefined && isGood(county.positions.get(p.person), clock.now)}<span class="quiet figures">{distanceWords(p.distance)}</span>{/if}

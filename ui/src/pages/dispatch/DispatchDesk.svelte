@@ -219,7 +219,7 @@
           <NewIncident {desk} raised={(item) => selection.follow(item)} close={() => (selection.calling = false)} />
         {:else}
           {#if unfinished}<button type="button" class="resume" onclick={call}>{say('dispatch.new.resume')} <kbd>N</kbd></button>{/if}
-          <section class="detail" class:chosen aria-label={say('dispatch.detail')} tabindex="-1" bind:this={detail}>
+          <section class={['detail', { chosen }]} aria-label={say('dispatch.detail')} tabindex="-1" bind:this={detail}>
             {#if selection.asksWhy}
               <div class="instead"><ReadReasonForm answer={(why) => selection.id && choose(selection.id, why)} /></div>
             {:else if chosen}

@@ -17,7 +17,7 @@
 </script>
 
 <Dialog title={say(edits ? 'desk.edit.title' : 'desk.particulars.title', { what: titleWords(desk, i) })} {close} wide={edits}>
-  <div class:edits>
+  <div class={{ edits }}>
     {#if edits}<EditForm {desk} incident={i} {close} />{/if}
     <!-- It scrolls, so keys have to reach it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -69,17 +69,17 @@
     <div class="reasons" role="group" aria-labelledby="why" tabindex="-1" data-first={reasons.some(isClaimed) ? undefined : ''} onkeydown={keydown}>
       <p class="quiet" id="why">{say(isClosed(i) ? 'why.ended' : 'desk.end.why')}</p>
       {#each reasons as r, k (r.code ?? r.kind)}
-        {@const [missing] = r.kind === 'resolved' ? missingSteps(i, category, r.code) : []}
-        {@const hotkey = k < 9 ? k + 1 : undefined}
+        {const [missing] = $derived(r.kind === 'resolved' ? missingSteps(i, category, r.code) : [])}
+        {const hotkey = $derived(k < 9 ? k + 1 : undefined)}
         {#if missing}
-          {@const next = nextPossibleStep(i, category, missing)}
-          {@const allowed = may(i, 'stepped') && isAllowedFor(next, desk.session.person?.roles)}
+          {const next = $derived(nextPossibleStep(i, category, missing))}
+          {const allowed = $derived(may(i, 'stepped') && isAllowedFor(next, desk.session.person?.roles))}
           <Choice label={r.label} {hotkey} first={isClaimed(r) && allowed} disabled={!allowed} validates={false} choose={() => step(next.id)}>
             {say('desk.first.step', { what: next.name[chosen.language] })}
             {allowed ? '' : roleWords(next.by ?? [])}
           </Choice>
         {:else}
-          {@const whyNot = hindrance(r)}
+          {const whyNot = $derived(hindrance(r))}
           <Choice label={r.label} {hotkey} first={isClaimed(r) && !whyNot} disabled={Boolean(whyNot)} choose={() => end(r)}>
             {#if whyNot}{whyNot}
             {:else if isClaimed(r)}{say('desk.end.claimed')}

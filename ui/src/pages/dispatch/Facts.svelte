@@ -38,8 +38,8 @@
     {#if photo}<Photo photos={desk.photos} hash={photo} />{/if}
     <div class="room" bind:clientHeight={room}>
       <div bind:clientHeight={height}>
-        {#if described}<p class:what={!closed}><Written text={described} /></p>{/if}
-        {#if i.note}<p class:what={!closed && !described}><Written text={i.note} /></p>{/if}
+        {#if described}<p class={{ what: !closed }}><Written text={described} /></p>{/if}
+        {#if i.note}<p class={{ what: !closed && !described }}><Written text={i.note} /></p>{/if}
       </div>
     </div>
     {#if height > room}<button type="button" class="plain" onclick={more}>{say('desk.whole')}</button>{/if}
@@ -54,7 +54,7 @@
   {#if !closed && (seen || way || asksLastSeen(i))}
     <p>
       <span class="quiet">{say('desk.seen')}</span>
-      <span class:quiet={!seen && !way}>{seen || (way ? '' : say('desk.seen.none'))}{seen && way ? say('desk.comma') : ''}<strong>{way}</strong></span>
+      <span class={{ quiet: !seen && !way }}>{seen || (way ? '' : say('desk.seen.none'))}{seen && way ? say('desk.comma') : ''}<strong>{way}</strong></span>
     </p>
   {/if}
   {#if isFromDevice(i) && !i.caller && !others.length}

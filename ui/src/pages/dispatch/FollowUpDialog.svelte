@@ -55,7 +55,7 @@
       {/each}
     {/if}
     {#each !calls || form.call === 'reached' ? parties : [] as party, k (party)}
-      {@const said = form.verdicts[party]}
+      {const said = $derived(form.verdicts[party])}
       <fieldset>
         <legend>{say('course.verdict', { party: partyWords(party) })}</legend>
         {#each [...verdictsFor(i, party), undefined] as satisfaction (satisfaction ?? '')}

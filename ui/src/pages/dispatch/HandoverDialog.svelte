@@ -122,7 +122,7 @@
 {#snippet list(all: HandoverIncident[], fresh: boolean)}
   <ol>
     {#each all as m (m.incident.id)}
-      {@const { id } = m.incident}
+      {const { id } = $derived(m.incident)}
       <HandoverRow {desk} row={m} whole={fresh || standsOut(m) || Boolean(form.words[id])} chosen={chosen === id} choose={() => (chosen = chosen === id ? '' : id)}>
         {#if fresh}
           <p class="say"><button type="button" onclick={() => (read = { ...read, ...readOf([m]) })}>{say('handover.read')}</button></p>

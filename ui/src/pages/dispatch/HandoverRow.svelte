@@ -19,7 +19,7 @@
   const category = $derived(desk.county.category(i.category));
 </script>
 
-<li class:brief={!whole && !chosen} class:sealed={i.sealed}>
+<li class={{ brief: !whole && !chosen, sealed: i.sealed }}>
   <div class="line">
     <button type="button" class="plain" aria-expanded={chosen} onclick={choose}>
       {#if i.drill}<DrillMark />{/if}<DeviceMark of={i} {category} />

@@ -34,7 +34,7 @@
   });
 </script>
 
-<header bind:offsetHeight={height} class:rings={alarms > 0} style:--scrolls="{alarms ? alarms + 13 - height : -height}px">
+<header bind:offsetHeight={height} class={{ rings: alarms > 0 }} style:--scrolls="{alarms ? alarms + 13 - height : -height}px">
   <h1>{desk.county.stationName(desk.county.station) || say('dispatch.title')}</h1>
   {#if now}
     <button type="button" class="plain fact" title={say('handover.title')} onclick={() => show('handover')}>

@@ -28,7 +28,7 @@
 {#if stuck}
   <p class="notice" role="note">{say(`desk.stuck.${stuck}`)}</p>
 {:else if i.mediator_asked}
-  {@const { until } = i.mediator_asked}
+  {const { until } = $derived(i.mediator_asked)}
   <p class="notice" role="note">{until ? say('work.mediator.until', { time: spanWords(until, undefined, clock.now) }) : say('work.mediator.asked')}</p>
 {:else if i.in_village}
   <p class="quiet" role="note">{i.coming || i.claimed || i.assignee_closes ? say('village.desk.taken') : who ? say('village.desk', { who }) : say('desk.queue.asked')}</p>

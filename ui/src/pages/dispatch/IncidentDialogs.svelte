@@ -65,6 +65,6 @@
 {:else if dialog === 'followed_up' || dialog === 'rated'}
   <FollowUpDialog {desk} incident={i} calls={dialog === 'followed_up'} {close} />
 {:else}
-  {@const about = other ? desk.county.incidents.get(other) : i}
+  {const about = $derived(other ? desk.county.incidents.get(other) : i)}
   {#if about}{#key step}<CourseDialog {desk} incident={about} action={dialog} {step} {close} />{/key}{/if}
 {/if}

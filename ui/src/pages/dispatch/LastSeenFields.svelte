@@ -28,6 +28,7 @@
     required?: boolean;
   } = $props();
 
+  const limits = $derived(timeLimits(clock.now));
   /** Times to start from; the dispatcher corrects the hour in the field. */
   const starts = $derived([
     ...(['now', 'half', 'hours'] as const).map((ago) => [say(`lastseen.ago.${ago}`), clock.now - whiles[ago] * 60_000] as const),
@@ -36,7 +37,7 @@
 </script>
 
 <!-- An optional time is outside its form's validation: a slip in it must not hold up an alarm. -->
-<label>{say('lastseen.time')}<input type="datetime-local" bind:value={at} {required} form={required ? undefined : ''} {...timeLimits(clock.now)} /></label>
+<label>{say('lastseen.time')}<input type="datetime-local" bind:value={at} {required} form={required ? undefined : ''} min={limits.min} max={limits.max} /></label>
 <div class="starts">
   {#each starts as [words, time] (words)}<button type="button" onclick={() => (at = inputAt(Math.min(time, seenUntil(incident, clock.now))))}>{words}</button>{/each}
 </div>

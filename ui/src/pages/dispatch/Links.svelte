@@ -17,7 +17,7 @@
 </script>
 
 {#if i.of && !pressOf(i)}
-  {@const of = i.of}
+  {const of = $derived(i.of)}
   <p><button type="button" class="plain" onclick={() => show(of)}>{say('found.of', { n: shortNumber(of) })}</button></p>
 {/if}
 {#each ledTo as o (o.incident)}

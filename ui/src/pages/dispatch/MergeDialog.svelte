@@ -66,7 +66,7 @@
 </script>
 
 {#snippet report(o: Shown)}
-  {@const text = reportOf(o, desk.county.category(o.category))}
+  {const text = $derived(reportOf(o, desk.county.category(o.category)))}
   {#if text}<span class="report"><Written {text} /></span>{/if}
 {/snippet}
 
@@ -99,7 +99,7 @@
         <fieldset>
           <legend>{say('similar.keep')}</legend>
           {#each [i, other] as o (o.id)}
-            {@const lost = loses(o)}
+            {const lost = $derived(loses(o))}
             <label class="choice">
               <input type="radio" name="keep" value={o.id} checked={!lost && kept.id === o.id} disabled={Boolean(lost)} onchange={() => (keepID = o.id)} />
               {name(o)} #{shortNumber(o.id)} {#if o === older}<span class="quiet">{say('similar.keep.older')}</span>{/if}

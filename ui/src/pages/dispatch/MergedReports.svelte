@@ -15,7 +15,7 @@
 </script>
 
 {#each merged as m (m.id)}
-  {@const fresh = countAfterMerge(m)}
+  {const fresh = $derived(countAfterMerge(m))}
   <section aria-label={say('similar.merged')}>
     <details open={fresh > 0}>
       <summary>

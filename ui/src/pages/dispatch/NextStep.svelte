@@ -91,7 +91,7 @@
 
 {#if isSilentAgain}<p class="notice" role="note">{say('desk.reopened.silent')}</p>{/if}
 {#if question?.call}
-  {@const { call } = question}
+  {const call = $derived(question.call)}
   {#key call.event}<SupportCard {desk} incident={i} {call} {ready} {send} choose={() => act('assign', call.event)} />{/key}
 {:else if question?.conclusion}
   {#key question.id}<ConclusionCard {desk} incident={i} conclusion={question.conclusion} {act} />{/key}
@@ -106,7 +106,7 @@
 {:else if now === 'surplus'}
   <SurplusCard {desk} incident={i} people={i.surplus ?? []} />
 {:else if now === 'merged'}
-  {@const title = say('similar.into', { n: shortNumber(i.merged_into ?? '') })}
+  {const title = $derived(say('similar.into', { n: shortNumber(i.merged_into ?? '') }))}
   <StepCard label={title} {title}>
     {#snippet buttons()}<button type="button" class="act" onclick={() => show(i.merged_into ?? '')}>{say('similar.show')}</button>{/snippet}
   </StepCard>

@@ -17,7 +17,7 @@
 </script>
 
 {#if end}
-  <div class="end" class:done={end.kind === 'resolved'}>
+  <div class={['end', { done: end.kind === 'resolved' }]}>
     <p><strong><Written text={lineDetail(end, desk.county.gridName, desk.county.category(i.category))} /></strong></p>
     <p class="quiet">{timeOf(end.told_at, clock.now)} {end.by ? desk.county.nameOf(end.by) : say('name.automatic')}</p>
   </div>
@@ -25,12 +25,12 @@
 {#if i.ratings?.length}
   <ul>
     {#each i.ratings as v (v.party)}
-      <li class:notice={v.satisfaction === 'unsatisfied'}><Written text={partyWords(v.party)} />: <strong>{sayName('rating', v.satisfaction)}</strong> <Written text={v.words} /></li>
+      <li class={{ notice: v.satisfaction === 'unsatisfied' }}><Written text={partyWords(v.party)} />: <strong>{sayName('rating', v.satisfaction)}</strong> <Written text={v.words} /></li>
     {/each}
   </ul>
 {/if}
 {#if i.judgement}
-  {@const j = i.judgement}
+  {const j = $derived(i.judgement)}
   <p>{say('course.judgement', { satisfied: j.satisfied, partly: j.partly, unsatisfied: j.unsatisfied, none: j.no_opinion })}</p>
 {/if}
 

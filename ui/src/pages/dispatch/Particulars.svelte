@@ -47,11 +47,11 @@
 </div>
 <dl>
   {#each questions as id (id)}
-    {@const answer = i.told?.[id]}
-    {@const q = answer ? questionAsAnswered(category, id, answer, i) : category?.asks?.find((x) => x.id === id)}
+    {const answer = $derived(i.told?.[id])}
+    {const q = $derived(answer ? questionAsAnswered(category, id, answer, i) : category?.asks?.find((x) => x.id === id))}
     {#if q}
       <dt>{q.name[chosen.language]}</dt>
-      <dd class:quiet={!answer}><Written text={answer ? (q.chooses ? desk.county.nameOf(answer) : answerWords(q, answer)) : say('asks.none')} /></dd>
+      <dd class={{ quiet: !answer }}><Written text={answer ? (q.chooses ? desk.county.nameOf(answer) : answerWords(q, answer)) : say('asks.none')} /></dd>
     {/if}
   {/each}
   <dt>{say('dispatch.new.grade')}</dt><dd>{say(`grade.${i.grade}`)} · {sayName('status', i.status)}</dd>

@@ -133,7 +133,7 @@
 </script>
 
 {#snippet row(id: string)}
-  {@const incident = desk.county.incidents.get(id)}
+  {const incident = $derived(desk.county.incidents.get(id))}
   {#if incident}
     <li id="row-{id}">
       <QueueRow

@@ -45,7 +45,7 @@
 </script>
 
 <div class="head">
-  <div class="lists" class:several={lists.length > 1 || searching} role="group" aria-label={say('desk.queue.lists')}>
+  <div class={['lists', { several: lists.length > 1 || searching }]} role="group" aria-label={say('desk.queue.lists')}>
     {#each lists as l (l)}
       <button type="button" class="plain list" aria-pressed={list === l && !typed} onclick={() => show(l)}>{say(names[l], { n: count(l) })}</button>
     {/each}

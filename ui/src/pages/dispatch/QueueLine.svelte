@@ -11,7 +11,7 @@
   const waiting = $derived(open.filter((i) => isWaitingAlarm(i) || unsupported(i)).sort(inOrder));
 </script>
 
-<button type="button" class="plain" class:waiting={waiting.length} onclick={() => (waiting[0] ? choose(waiting[0].id) : back())}>
+<button type="button" class={['plain', { waiting: waiting.length }]} onclick={() => (waiting[0] ? choose(waiting[0].id) : back())}>
   {waiting.length ? say('roll.queue.waiting', { n: waiting.length }) : say('roll.queue', { n: open.length })}
 </button>
 

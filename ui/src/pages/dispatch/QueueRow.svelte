@@ -33,15 +33,15 @@
   const notes = $derived(notesOf(desk, i, { merged, stuck }));
 </script>
 
-<button type="button" class="row" class:chosen class:rings={i.grade === 1 && isWaitingAlarm(i)} aria-current={chosen ? 'true' : undefined} onclick={choose}>
+<button type="button" class={['row', { chosen, rings: i.grade === 1 && isWaitingAlarm(i) }]} aria-current={chosen ? 'true' : undefined} onclick={choose}>
   <span class="line">
     {#if i.drill}<DrillMark />{/if}
     {#if place}<kbd class="figures">{place}</kbd>{/if}
     <GradeMark grade={i.grade} />
     <strong class="title" title="{what} · {where}"><span class="what">{what}</span> <span class="where">· {where}</span></strong>
   </span>
-  <span class="clock figures" class:lack={time.due} class:hidden={found}>{time.words}</span>
-  <span class="clock figures" class:hidden={!found}>#{shortNumber(i.id)}</span>
+  <span class={['clock figures', { lack: time.due, hidden: found }]}>{time.words}</span>
+  <span class={['clock figures', { hidden: !found }]}>#{shortNumber(i.id)}</span>
   <span class="notes">
     {#if isFromDevice(i)}<DeviceMark of={i} {category} />{/if}
     {#each callsOf(desk, i) as words (words)}<span class="note call">{words}</span>{/each}

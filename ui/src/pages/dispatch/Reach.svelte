@@ -24,14 +24,14 @@
 
 {#each standingCalls(i, clock.now) as s (s.by)}
   {#if s.fine}
-    {@const words = { person: desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by)), time: hourOf(s.fine) }}
+    {const words = $derived({ person: desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by)), time: hourOf(s.fine) })}
     <p class="fine" role="status">✓ {say(!s.settled_by ? 'checkin.fine.by' : s.settled_by === s.by ? 'support.fine.by' : 'support.settled.by', words)}</p>
   {/if}
 {/each}
 {#if !i.coming && !i.answers?.length && !i.assigned?.length}<p class="quiet nobody">{say(isClosed(i) ? 'desk.reach.nobody.came' : 'desk.reach.nobody')}</p>{/if}
 <People {desk} incident={i}>
   {#snippet detail(p: Participant)}
-    {@const fix = p.state === 'en_route' ? desk.county.positions.get(p.person) : undefined}
+    {const fix = $derived(p.state === 'en_route' ? desk.county.positions.get(p.person) : undefined)}
     {#if fix && isGood(fix, clock.now)}<FixNote {fix} />{/if}
     {#if p.phone}<span class="quiet figures">{p.phone}</span>{/if}
   {/snippet}

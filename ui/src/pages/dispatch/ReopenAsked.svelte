@@ -47,7 +47,7 @@
     </form>
   {/if}
   {#snippet buttons()}
-    {#if may(i, 'reopened')}<button type="button" class:act={!declining} onclick={() => open('reopened')}>{say('course.reopen')}</button>{/if}
+    {#if may(i, 'reopened')}<button type="button" class={{ act: !declining }} onclick={() => open('reopened')}>{say('course.reopen')}</button>{/if}
     {#if may(i, 'reopen_declined') && !declining}<button type="button" class="plain" onclick={begin}>{say('review.desk.decline')}</button>{/if}
   {/snippet}
 </StepCard>

@@ -82,7 +82,7 @@
   <section aria-label={say('desk.ringing.title')} bind:this={box} bind:clientWidth={width}>
     {#each named.order.slice(0, room) as r (nameOf(r))}
       {#if r.frame.support}
-        <div class="support" class:fine={callOf(desk.county.incidents.get(r.frame.incident), r.frame)?.fine} role="alert">
+        <div class={['support', { fine: callOf(desk.county.incidents.get(r.frame.incident), r.frame)?.fine }]} role="alert">
           {#if r.frame.drill}<DrillMark />{/if}
           <span class="said">
             <strong>{callWords(r)}</strong>

@@ -40,7 +40,7 @@
 {#if sent}
   <button type="button" disabled>✓ {say('desk.send.sent', { who: sent.name })}</button>
 {:else if best}
-  <button type="button" class:act={next} onclick={press} onpointerenter={() => (held = best.person)} onpointerleave={() => (held = undefined)}>
+  <button type="button" class={{ act: next }} onclick={press} onpointerenter={() => (held = best.person)} onpointerleave={() => (held = undefined)}>
     {say('desk.send.as', { role: roleName(best.roles.find(isPolice) ?? best.roles[0] ?? 'volunteer'), who: best.name })}
     {#if isGood(fix, clock.now) && best.minutes !== undefined}<span>{say('desk.send.arrives', { n: Math.max(1, best.minutes) })}</span>{/if}
     {#if best === ready[0]}<kbd>{keyOf('send')}</kbd>{/if}

@@ -46,10 +46,10 @@
     <p class="quiet">{candidates ? say('desk.send.nobody') : askingWords(desk)}</p>
   {/if}
   {#snippet buttons()}
-    {#if takes}<button type="button" class:act={!aside} onclick={() => act('take')}>{say('dispatch.register')} <kbd>{keyOf('take')}</kbd></button>{/if}
+    {#if takes}<button type="button" class={{ act: !aside }} onclick={() => act('take')}>{say('dispatch.register')} <kbd>{keyOf('take')}</kbd></button>{/if}
     {#if may(i, 'assigned')}
       <SendButton ready={proposes ? ready : []} next={!takes} {send}>
-        <button type="button" class:act={!takes && (proposes || shortfall.mediator)} onclick={() => act('assign')}>{say('dispatch.assign')} <kbd>{keyOf('send')}</kbd></button>
+        <button type="button" class={{ act: !takes && (proposes || shortfall.mediator) }} onclick={() => act('assign')}>{say('dispatch.assign')} <kbd>{keyOf('send')}</kbd></button>
       </SendButton>
       {#if proposes && ready.length}<button type="button" class="plain" onclick={() => act('assign')}>{say('desk.send.more')}</button>{/if}
     {/if}

@@ -14,7 +14,7 @@
   } = $props();
 </script>
 
-<section class:titled={title} class:urgent aria-label={label}>
+<section class={{ titled: title, urgent }} aria-label={label}>
   {#if title}<p class="title"><strong><Written text={title} /></strong> {@render beside?.()}</p>{/if}
   {@render children?.()}
   <div class="buttons">{@render buttons()}</div>

@@ -49,7 +49,7 @@
   {#snippet buttons()}
     {#if asking}<button type="button" class="act" onclick={() => (asking = false)}>{say('app.back')}</button>
     {:else if may(i, 'assigned')}
-      <SendButton ready={proposed} next {send}><button type="button" class:act={!helpers.length} onclick={choose}>{say('support.send')}</button></SendButton>
+      <SendButton ready={proposed} next {send}><button type="button" class={{ act: !helpers.length }} onclick={choose}>{say('support.send')}</button></SendButton>
     {/if}
     {#if maySettle(i)}<button type="button" class="plain" onclick={settleOrAsk}>{say(asking ? 'support.closing.sure' : 'support.settle')}</button>{/if}
   {/snippet}

@@ -84,7 +84,7 @@
   {#if there !== '/kiosk'}<VillageWifi base={enrolment.session.stations.villageOf(enrolment.card?.person)} />{/if}
 {:else}
   <ol class="track" aria-label={say('ready.steps', { at: at + 1, of: steps.length })}>
-    {#each steps as s, k (s)}<li class:past={k < at} class:now={k === at}></li>{/each}
+    {#each steps as s, k (s)}<li class={{ past: k < at, now: k === at }}></li>{/each}
   </ol>
   <section class="card">
     {#if step === 'sound'}

@@ -104,7 +104,7 @@
     {#each sets as { id } (id)}<button type="button" aria-pressed={id === shown} onclick={() => (shown = id)}>{say(`history.columns.${id}`)}</button>{/each}
   </div>
   {#each sets as { id, columns } (id)}
-    <div class={id} class:other={id !== shown}>
+    <div class={[id, { other: id !== shown }]}>
       <p class="quiet">{id === 'times' ? say('history.spread.why') : say(`history.base.${id}`)}</p>
       {#each tables as t (t.head)}
         <h2>{t.head}</h2>
@@ -147,7 +147,7 @@
       </thead>
       <tbody>
         {#each report.coverage as c (c.township)}
-          {@const own = boxes.filter((s) => s.township === c.township)}
+          {const own = $derived(boxes.filter((s) => s.township === c.township))}
           <tr>
             <th scope="row">{c.township || say('history.nowhere')}</th>
             <td class="figures">{@render some(c.stations, own)}</td>

@@ -98,7 +98,7 @@
   });
 </script>
 
-<header class:month={view === 'month'}>
+<header class={{ month: view === 'month' }}>
   <h1>{say('page.history')}</h1>
   <nav aria-label={say('page.history')}>
     <button type="button" aria-pressed={view === 'month'} onclick={() => (view = 'month')}>{say('month.tab')}</button>

@@ -115,7 +115,7 @@
               {#if said && !erased.includes(m.id)}<p class="sealed"><Written text={said} /></p>{/if}
               <ol>
                 {#each steps as s (s.entry)}
-                  <li class:refused={s.verdict !== 'accepted'}>
+                  <li class={{ refused: s.verdict !== 'accepted' }}>
                     <span class="figures">{when(s.at)}</span> <strong>{kind(s.not_seen ? 'clue.unseen' : s.kind)}</strong>
                     <span class="quiet">{station(s.station)} · {say('history.entry', { n: s.entry })}</span>
                     {#if s.verdict !== 'accepted'}<em>{say('history.refused')}</em>{/if}

@@ -115,7 +115,7 @@
   </div>
   {#if trouble}<p role="alert">{say('history.trouble', { why: trouble })}</p>{/if}
   {#if reports}
-    {@const { sheet, now, before } = reports}
+    {const { sheet, now, before } = $derived(reports)}
     <MonthSummary {sheet} {now} {before} {categories} {open} />
     {#if reports.partial}<p class="notice">{say('month.partial')}</p>{/if}
     <ul class="numbers">
@@ -131,18 +131,18 @@
           {#if n.name === 'answer' && now.all.unanswered}
             <span class="quiet figures"><Count of={listed(sheet, 'unanswered', now.all.unanswered)} text={say('month.unanswered', { n: now.all.unanswered })} {open} /></span>
           {:else if n.name === 'satisfied' && now.all.verdicts.unsatisfied}
-            {@const of = listed(sheet, 'unsatisfied', now.all.verdicts.unsatisfied)}
+            {const of = $derived(listed(sheet, 'unsatisfied', now.all.verdicts.unsatisfied))}
             <span class="quiet figures"><Count {of} text={say('month.unsatisfied', { n: of.n })} {open} /></span>
           {/if}
-          <span class:better={better(n)} class="quiet figures">{changed(n)}</span>
+          <span class={['quiet figures', { better: better(n) }]}>{changed(n)}</span>
         </li>
       {/each}
     </ul>
     {#if outcomes.length}
       <ul class="card results" aria-label={say('month.results')}>
         {#each outcomes as r (r.id)}
-          {@const name = r.name[chosen.language]}
-          {@const what = kinds(r.categories)}
+          {const name = $derived(r.name[chosen.language])}
+          {const what = $derived(kinds(r.categories))}
           <li>
             <span>{name}</span>
             <strong class="figures"><Count of={listed(sheet, 'tally', r.now, { tally: r.id }, name)} {open} /></strong>

@@ -27,7 +27,7 @@
       {#if village.n}<Count of={village} text={say('month.village', { n: village.n })} {open} />{say('month.stop')}{/if}
       {#if all.reopened}<Count of={listed(sheet, 'reopened', all.reopened)} text={say('month.reopened', { n: all.reopened })} {open} />{say('month.stop')}{/if}
       {#if more}
-        {@const what = officialWords(categories.find((c) => c.id === more.category), more.category)}
+        {const what = $derived(officialWords(categories.find((c) => c.id === more.category), more.category))}
         <Count of={listed(sheet, 'valid', more.n, { category: more.category }, what)} text={say('month.kind', { what, n: more.n })} {open} />{say('month.grown', { n: more.by })}
       {/if}
     {/if}

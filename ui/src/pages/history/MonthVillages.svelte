@@ -16,7 +16,7 @@
 </script>
 
 {#snippet count(set: VillageSet)}
-  {@const text = say('month.villages.n', { what: set.title, n: set.villages.length })}
+  {const text = $derived(say('month.villages.n', { what: set.title, n: set.villages.length }))}
   {#if set.villages.length}
     <button type="button" aria-expanded={set.title === unfolded} onclick={() => (unfolded = set.title === unfolded ? '' : set.title)}>{text}</button>
   {:else}{text}{/if}
@@ -49,7 +49,7 @@
         </thead>
         <tbody>
           {#each shown.villages as v, k (k)}
-            {@const only = { township: v.township, village: v.name }}
+            {const only = $derived({ township: v.township, village: v.name })}
             <tr>
               <th scope="row">{v.name}</th>
               <td>{v.township}</td>

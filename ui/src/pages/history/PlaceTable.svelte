@@ -61,7 +61,7 @@
     <tbody>
       <tr class="sum"><th scope="row">{say('month.sum')}</th>{@render figures({ name: '', only: {}, now: all, before })}</tr>
       {#each rows as p, k (p.name)}
-        <tr class:beyond={k >= onPaper}>
+        <tr class={{ beyond: k >= onPaper }}>
           <th scope="row">
             {#if open && !p.only.lacks}<button type="button" class="plain place" onclick={() => open(p.name)}>{p.name}</button>{:else}{p.name}{/if}
           </th>

@@ -81,7 +81,7 @@
 </script>
 
 {#if shown && !over}
-  <div class="card g{shown.grade}" class:flash={shown.grade === 1 && ringing && !ringing.aside && !telling} role="alertdialog" aria-labelledby="alarm-title" aria-describedby="alarm-whom">
+  <div class={['card', `g${shown.grade}`, { flash: shown.grade === 1 && ringing && !ringing.aside && !telling }]} role="alertdialog" aria-labelledby="alarm-title" aria-describedby="alarm-whom">
     <p class="head">
       {#if shown.drill}<DrillMark />{/if}
       <span class="badge g{shown.grade}" id="alarm-title">{categoryWords(category, shown.category)}</span>
@@ -123,7 +123,7 @@
         {#if sought && !thanked}
           <button type="button" class="act" onclick={() => (telling = true)}>{say('kiosk.alarm.seen')}</button>
         {/if}
-        <button type="button" class:act={!sought} onclick={leave}>{say(category?.test ? 'test.seen' : 'kiosk.alarm.ok')}</button>
+        <button type="button" class={{ act: !sought }} onclick={leave}>{say(category?.test ? 'test.seen' : 'kiosk.alarm.ok')}</button>
         <button type="button" class="plain" onclick={report}>{say('kiosk.alarm.report')}</button>
       </div>
     {/if}

@@ -38,7 +38,7 @@
   </form>
 {/if}
 {#if choices.length && !beside}
-  <div class="choices" class:alone={!field} class:pairs={choices.length === 4}>{@render buttons()}</div>
+  <div class={['choices', { alone: !field, pairs: choices.length === 4 }]}>{@render buttons()}</div>
 {/if}
 
 <style>

@@ -15,7 +15,7 @@
 </script>
 
 <Sheet title={say(`door.${door}`)} close={visit.home}>
-  <div class:many={all.length > few}>
+  <div class={{ many: all.length > few }}>
     {#each all as button (button.id)}<Tile {button} go={(to) => visit.go(to)} small={all.length > few} />{/each}
   </div>
 </Sheet>

@@ -14,7 +14,7 @@
 
 <div>
   {#each quarters as q (q)}
-    {@const place = places[q]}
+    {const place = $derived(places[q])}
     <button type="button" style:grid-area={q} onclick={() => choose(q)}><strong>{headingWords(q)}</strong> {#if place}<span>{say('receipt.towards', { place })}</span>{/if}</button>
   {/each}
   <p class="quiet">

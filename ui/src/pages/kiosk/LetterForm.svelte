@@ -46,7 +46,7 @@
     <PhotoInput bind:photo small />
     <VoiceInput bind:voice hold />
     {#if begun}<button type="submit" class="act">{say('desk.say.send')}</button>{/if}
-    <small {id} class="quiet" class:known={!exposed && c.messages?.some((m) => !m.from)}>{say(exposed ? 'talk.readers.too' : 'talk.readers')}</small>
+    <small {id} class={['quiet', { known: !exposed && c.messages?.some((m) => !m.from) }]}>{say(exposed ? 'talk.readers.too' : 'talk.readers')}</small>
   </form>
 {:else if begun}
   <div class="notice" role="alert">

@@ -30,10 +30,10 @@
 </script>
 
 {#if first}<button type="button" class="plain" onclick={() => (first = 0)}>{say('talk.earlier', { n: first })}</button>{/if}
-<div aria-live="polite" class:hidden={!letters.length && !waiting.length}>
+<div aria-live="polite" class={{ hidden: !letters.length && !waiting.length }}>
   <ol>
     {#each letters as m (m.event)}
-      <li class:own={!m.from}>
+      <li class={{ own: !m.from }}>
         <p class="who quiet">
           {m.from ? handlerWords(m.from) : ''}
           <time class="figures" datetime={m.at}>{timeOf(m.at, clock.now).replace(/:\d\d$/, '')}</time>

@@ -18,7 +18,7 @@
 
 <Sheet title={say('kiosk.hears')} close={visit.home}>
   {#each all as e (e.id)}
-    <button type="button" class:own={e.to.at === 'call'} onclick={() => visit.go(e.to)}>
+    <button type="button" class={{ own: e.to.at === 'call' }} onclick={() => visit.go(e.to)}>
       {#if e.alarm?.drill}<DrillMark />{/if}
       {#if e.alarm}<GradeMark grade={e.alarm.grade} />{/if}
       <span><strong>{e.title}</strong> <small class="quiet figures">{e.state}</small></span>

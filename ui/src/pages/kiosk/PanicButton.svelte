@@ -13,7 +13,7 @@
     {#snippet children(holding, tooShort)}
       <span class="word">{say('kiosk.panic')}</span>
       <span class="whom">{say(cut ? 'kiosk.panic.cut' : 'kiosk.panic.police')}</span>
-      <span class="how" class:short={tooShort}>{say(holding ? 'kiosk.panic.holding' : tooShort ? 'kiosk.panic.short' : 'kiosk.panic.hold')}</span>
+      <span class={['how', { short: tooShort }]}>{say(holding ? 'kiosk.panic.holding' : tooShort ? 'kiosk.panic.short' : 'kiosk.panic.hold')}</span>
     {/snippet}
   </HoldButton>
 </aside>

@@ -101,7 +101,7 @@
 <div class="card">
   {#key `${r.id} ${view}`}
     <!-- It can scroll, so keys must reach it. -->
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
     <div bind:this={body} class="body" role="group" aria-labelledby={view === 'seen' || !(view || pressed) ? undefined : 'question'} tabindex="0" oninput={hold} onclickcapture={touched}>
       {#if !opened}<ReceiptEnd {r} />{/if}
       {#if !opened && !r.closed && i?.mine?.say_again}<p class="notice" role="status">{say('lost.again')}</p>{/if}

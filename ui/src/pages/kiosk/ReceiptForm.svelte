@@ -82,7 +82,7 @@
   <p class="quiet">{say(doing === 'ring' ? 'talk.ring.seen' : 'kiosk.callback.seen')}</p>
   <form class="choices" onsubmit={submit}>
     <input type="tel" bind:value={caller.value.number} aria-label={say('kiosk.callback.number')} placeholder={say('kiosk.callback.number')} required maxlength="20" autocomplete="off" />
-    <input class:named={doing === 'ring'} bind:value={caller.value.name} aria-label={say('kiosk.callback.name')} placeholder={say('kiosk.callback.name')} maxlength="40" autocomplete="off" />
+    <input class={{ named: doing === 'ring' }} bind:value={caller.value.name} aria-label={say('kiosk.callback.name')} placeholder={say('kiosk.callback.name')} maxlength="40" autocomplete="off" />
     {#if doing === 'ring'}
       <button type="button" onclick={(e) => answerRing(e.currentTarget.form, true)}>{say('talk.ring.yes')}</button>
       <button type="button" onclick={(e) => answerRing(e.currentTarget.form, false)}>{say('talk.ring.no')}</button>

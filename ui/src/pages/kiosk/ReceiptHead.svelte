@@ -26,14 +26,15 @@
       <p class="call">
         <span>{say(urge)}</span>
         {#each services as s (s)}
-          <svelte:element this={dials ? 'a' : 'strong'} class="service figures" href={dials ? `tel:${s}` : undefined} title={say(`service.${s}`)}>{s}</svelte:element>
+          {#if dials}<a class="service figures" href="tel:{s}" title={say(`service.${s}`)}>{s}</a>
+          {:else}<strong class="service figures" title={say(`service.${s}`)}>{s}</strong>{/if}
         {/each}
       </p>
     {/if}
   </div>
   <!-- Two lines in every state, so that no button below moves when somebody answers or the PIN goes. -->
   <div class="facts">
-    <p class:hidden={headline.coming}>{what}{#if pin && !r.alarm && !dials}<strong class="note">{say('receipt.note')}</strong>{/if}</p>
+    <p class={{ hidden: headline.coming }}>{what}{#if pin && !r.alarm && !dials}<strong class="note">{say('receipt.note')}</strong>{/if}</p>
     {#if headline.coming}<p><span aria-live="polite">{headline.coming}</span>{headline.nearest}</p>{/if}
     {#if id}
       <p class="quiet own">

@@ -54,13 +54,13 @@
 {:else if step === 'seen'}
   <LastSeenForm desk={r.desk} incident={i} close={next} framed witness={witness && !i.last_seen} />
 {:else if step === 'heading'}
-  {@const from = r.sent.flatMap((b) => (b.kind === 'last_seen' && b.place ? [b.place] : [])).pop() ?? i.last_seen?.place ?? i.place}
+  {const from = $derived(r.sent.flatMap((b) => (b.kind === 'last_seen' && b.place ? [b.place] : [])).pop() ?? i.last_seen?.place ?? i.place)}
   <h3 id="question">{say('receipt.heading')}</h3>
-  <Compass {county} from={{ ...i.chase?.from, ...from }} choose={(heading) => void send(wayGiven({ ...r.way, heading }))} />
+  <Compass {county} from={i.chase?.from ? { ...i.chase.from, ...from } : from} choose={(heading) => void send(wayGiven({ ...r.way, heading }))} />
 {:else if step === 'travel'}
   <Ask title={say('way.ask.travel')} choices={travels.map((id) => ({ id, name: travelWords(id) }))} answer={(travel) => send(wayGiven({ ...r.way, travel }))} />
 {:else if question}
-  {@const { id, choices } = question}
+  {const { id, choices } = $derived(question)}
   <Ask
     title={asksLooksOnly(r, question) ? say('receipt.vehicle') : question.name[chosen.language]}
     {readers}

@@ -23,7 +23,7 @@
   {#if r.talks && r.conversation?.asks_address}<AskAddress {r} />{/if}
   <!-- It can scroll, so keys must reach it. -->
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div bind:this={list} class="list" class:some={c.messages?.length} role="log" tabindex="0"><Letters desk={r.desk} conversation={c} /></div>
+  <div bind:this={list} class={['list', { some: c.messages?.length }]} role="log" tabindex="0"><Letters desk={r.desk} conversation={c} /></div>
   <LetterForm desk={r.desk} incident={i} conversation={c} open={r.talks} />
   {#if r.talks && r.conversation?.may_ring}
     <p class="ring">{say('talk.ring.may')} <button type="button" onclick={() => void r.tell({ kind: 'messaged', may_ring: false })}>{say('talk.ring.withdraw')}</button></p>

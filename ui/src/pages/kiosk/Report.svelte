@@ -85,9 +85,9 @@
 {/snippet}
 
 {#snippet place()}
-  {@const readers = say(placeHint(category, form.answers))}
+  {const readers = $derived(say(placeHint(category, form.answers)))}
   {#if where && visit.where}
-    {@const spot = visit.where}
+    {const spot = $derived(visit.where)}
     {@render where(readers, typed)}
     <StreetChoice {category} streets={visit.streets} room={streetsOnPhone} bind:words={spot.said} />
   {:else if typed}

@@ -35,7 +35,7 @@
 <Sheet title={say(step ? `box.test.${step}` : 'box.test.result')} close={visit.home}>
   {#if step === 'sound'}
     <p>{say('box.test.sound.how')}</p>
-    <button type="button" class:act={!played} onclick={play}>{say(played ? 'box.test.sound.again' : 'box.test.sound.play')}</button>
+    <button type="button" class={{ act: !played }} onclick={play}>{say(played ? 'box.test.sound.again' : 'box.test.sound.play')}</button>
     {#if played}
       <p><strong>{say('sound.heard')}</strong></p>
       <button type="button" class="act" onclick={() => passed.push(true)}>{say('sound.heard.yes')}</button>
@@ -55,7 +55,7 @@
   {:else}
     <ul>
       {#each steps as s, k (s)}
-        <li class:failed={!passed[k]}>
+        <li class={{ failed: !passed[k] }}>
           <strong>{say(passed[k] ? 'box.test.passed' : 'box.test.failed', { what: say(`box.test.${s}.name`) })}</strong>
           {#if !passed[k]}<p>{say(`box.test.${s}.help`)}</p>{/if}
         </li>

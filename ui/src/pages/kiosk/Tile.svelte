@@ -11,8 +11,8 @@
   const phrases = $derived(b.title.match(new RegExp(`[^${end}]*${end}|[^${end}]+`, 'g')) ?? []);
 </script>
 
-<button type="button" class="tile" class:small onclick={() => go(b.to)}>
-  <span class="drawing" class:urgent={b.urgent}><CategoryIcon id={b.id} /></span>
+<button type="button" class={['tile', { small }]} onclick={() => go(b.to)}>
+  <span class={['drawing', { urgent: b.urgent }]}><CategoryIcon id={b.id} /></span>
   <strong>{#each phrases as phrase, k (k)}{phrase}<wbr />{/each}</strong>
 </button>
 

@@ -19,7 +19,7 @@
   {/each}
 </ul>
 {#if day}
-  {@const chosen = day}
+  {const chosen = $derived(day)}
   <ul class="parts" aria-label={say('book.part')}>
     {#each parts as p (p.id)}
       <li>

@@ -116,7 +116,7 @@ export class Visit {
 
   /** The streets of the village that a report is from. */
   get streets(): Street[] {
-    return streetsAt(this.desk.county.grids, { ...this.desk.county.stationOf(this.station)?.place });
+    return streetsAt(this.desk.county.grids, this.desk.county.stationOf(this.station)?.place ?? {});
   }
 
   touch(): void {

@@ -128,7 +128,7 @@
 <!-- A tap anywhere confirms that somebody has seen the alarm; the buttons answer it. -->
 <div
   bind:this={box}
-  class="alarm g{f.grade}" class:flash={f.grade === 1}
+  class={['alarm', `g${f.grade}`, { flash: f.grade === 1 }]}
   role="alertdialog"
   aria-modal="true"
   aria-labelledby="alarm-title"
@@ -173,7 +173,7 @@
       {#if i && !small}<Responders people={i.responders ?? []} wanted={(i.wanted ?? 0) - (i.coming ?? 0)} />{/if}
     {/if}
   </div>
-  <footer class:settled>
+  <footer class={{ settled }}>
     <Unheard sound={desk.sound} />
     {#if category?.test}
       <button type="button" class="act" onclick={heard}>{say('test.seen')}</button>

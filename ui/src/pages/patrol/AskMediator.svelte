@@ -18,7 +18,7 @@
 </script>
 
 {#if i.mediator_asked}
-  {@const { until } = i.mediator_asked}
+  {const { until } = $derived(i.mediator_asked)}
   <p role="status">{until ? say('work.mediator.until', { time: spanWords(until, undefined, clock.now) }) : say('work.mediator.asked')}</p>
 {:else if isAsking(desk, i)}<p role="status">{say('work.mediator.unsent')}</p>
 {:else if i.offered && i.coming > 1}<p role="status">{say('work.together', { n: i.coming })}</p>

@@ -19,7 +19,7 @@
 <section aria-label={say('deliver.mine')}>
   <p role="status"><strong>{progressWords(i, category)}</strong></p>
   {#each i.steps ?? [] as s (s.at + s.step)}
-    {@const [what, result] = doneWords(category, s)}
+    {const [what, result] = $derived(doneWords(category, s))}
     <div>
       <p>
         {what}

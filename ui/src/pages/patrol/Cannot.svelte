@@ -57,7 +57,7 @@
     <div class="card">
       {#if mediator}{@render choice('work.mediator', say('work.mediator.means'), askMediator)}{/if}
       {#if task.refers && !lists}
-        {@const names = departments().slice(0, named).map((d) => d.name[chosen.language]).join(say('village.and'))}
+        {const names = $derived(departments().slice(0, named).map((d) => d.name[chosen.language]).join(say('village.and')))}
         {@render choice('refer.button', departments().length > named ? say('work.refer.means', { names }) : names, () => (task.sheet = 'refer'))}
       {/if}
       {@render choice('village.up', say('work.up.means'), () => (handing = 'why'))}

@@ -78,7 +78,7 @@
 </script>
 
 {#each own.timers as t (t.incident)}
-  {@const warns = isDue(t) || t.waiting || t.state !== 'running' || (t.provisional && desk.county.cutOff)}
+  {const warns = $derived(isDue(t) || t.waiting || t.state !== 'running' || (t.provisional && desk.county.cutOff))}
   <!-- The incident's own screen shows a timer that runs quietly. -->
   {#if warns || (show && opened !== t.incident)}
     <Bar kind={t.state === 'called' ? 'urgent' : warns ? 'stale' : 'plain'} rank={isDue(t) || isLost(t) ? 'checkin' : warns ? 'news' : 'note'} role="region" label={[say('checkin.title'), desk.session.person?.name, task(t)].join(' ').trim()}>

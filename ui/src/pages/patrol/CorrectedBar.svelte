@@ -38,7 +38,7 @@
 </script>
 
 {#if unread}
-  {@const what = `${say(`grade.${i.grade}`)} ${categoryWords(desk.county.category(i.category), i.category)}`}
+  {const what = $derived(`${say(`grade.${i.grade}`)} ${categoryWords(desk.county.category(i.category), i.category)}`)}
   <Bar kind="stale" role="alert" rank="order">
     <span>{say('correct.told', { what: i.danger ? say('correct.danger', { what }) : what, place: whereWords(desk, i.place) })}</span>
     <button type="button" onclick={() => remember(unread)}>{say('app.ok')}</button>

@@ -85,7 +85,7 @@
     <Departments list={[own]} {category} photos={desk.photos} />
   {/if}
   {#if answering}
-    <form {id} use:reveal onsubmit={(e) => (e.preventDefault(), void reply('answered'))}>
+    <form {id} {@attach reveal} onsubmit={(e) => (e.preventDefault(), void reply('answered'))}>
       {#if codes.length}
         <fieldset>
           <legend>{say('refer.result')}</legend>
@@ -100,7 +100,7 @@
       <PhotoInput bind:photo />
     </form>
   {:else if doing === 'return'}
-    <form {id} use:reveal onsubmit={(e) => (e.preventDefault(), void reply('returned'))}>
+    <form {id} {@attach reveal} onsubmit={(e) => (e.preventDefault(), void reply('returned'))}>
       <label>{say('refer.notours.why')}<textarea rows="2" bind:value={v.why} required></textarea><LengthLimit text={v.why} most={200} /></label>
     </form>
   {/if}

@@ -40,7 +40,7 @@
   const photo = $derived(i?.description?.photo ?? card?.photo);
 </script>
 
-<section class="whom" class:card={!where} aria-live="polite">
+<section class={['whom', { card: !where }]} aria-live="polite">
   {#if photo}<div class="photo"><Photo photos={desk.photos} hash={photo} onCard /></div>{/if}
   <div class="words">
     {#if where}

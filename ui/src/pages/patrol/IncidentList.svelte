@@ -58,13 +58,13 @@
 <!-- Without a sound, but screen readers say it. -->
 <p class="hidden" role="status">{asked.length ? say('village.new', { what: asked.join(say('village.and')) }) : ''}</p>
 {#each groups as group (group)}
-  {@const rows = standings.filter((s) => s.group === group).sort((a, b) => (group === 'alarms' ? byUrgency : byDate)(a.incident, b.incident))}
-  {@const left = remaining.filter((s) => s.group === group)}
-  {@const name = say(`phone.group.${group}`)}
-  {@const folds = folding.includes(group) && incidents.length + ended.length > few}
+  {const rows = $derived(standings.filter((s) => s.group === group).sort((a, b) => (group === 'alarms' ? byUrgency : byDate)(a.incident, b.incident)))}
+  {const left = $derived(remaining.filter((s) => s.group === group))}
+  {const name = $derived(say(`phone.group.${group}`))}
+  {const folds = $derived(folding.includes(group) && incidents.length + ended.length > few)}
   {#if rows.length + left.length}
     <section aria-label={name}>
-      <h2 class:folds>
+      <h2 class={{ folds }}>
         {#if folds}
           <button type="button" class="plain" aria-expanded={Boolean(unfolded[group])} onclick={() => (unfolded[group] = !unfolded[group])}>
             {name} {rows.length + left.length}<svg viewBox="0 0 24 24" aria-hidden="true"><path d={unfolded[group] ? 'm6 15 6-6 6 6' : 'm6 9 6 6 6-6'} /></svg>

@@ -37,18 +37,18 @@
 
 <li>
   <button type="button" class="plain" onclick={select}>
-    <span class="icon" class:quiet={!alarm}>{#if alarm}<GradeMark grade={of.grade} />{:else}<CategoryIcon id={of.category} />{/if}</span>
+    <span class={['icon', { quiet: !alarm }]}>{#if alarm}<GradeMark grade={of.grade} />{:else}<CategoryIcon id={of.category} />{/if}</span>
     <span class="lines">
       <span class="cut">
         {#if i?.drill}<DrillMark />{/if}
         {#if i?.unconfirmed && !isSmall(i, category)}<b class="presses">{say('unconfirmed')}</b>{/if}
-        <b class:hidden={what && !alarm}>{name}</b>
+        <b class={{ hidden: what && !alarm }}>{name}</b>
         <DeviceMark of={i} {category} />
         {#if alarm}{what}{:else}<b>{[what, step].filter(Boolean).join(' · ')}</b>{/if}
       </span>
       <span class="second quiet">
         <span class="where cut">{where}</span>
-        <span class="cut" class:presses={standing.presses}>{standing.words}</span>
+        <span class={['cut', { presses: standing.presses }]}>{standing.words}</span>
       </span>
       {#if i?.held?.alarm}<span class="presses">{say('held.tag')}</span>{/if}
     </span>

@@ -79,10 +79,10 @@
   {#if task.forDepartment && !wide}
     {#key task.forDepartment.department}<DepartmentWork {task} own={task.forDepartment}><Facts {task} {select} /></DepartmentWork>{/key}
   {:else}
-    {@const talks = task.matter && task.talks && task.talksOnScreen && !wide}
+    {const talks = $derived(task.matter && task.talks && task.talksOnScreen && !wide)}
     <!-- It scrolls, so keys have to reach it. -->
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="facts" class:bare={wide} class:alone={task.matter && !talks && !wide} tabindex="0">
+    <div class={['facts', { bare: wide, alone: task.matter && !talks && !wide }]} tabindex="0">
       <Facts {task} {select} urgentOnly={wide} />
       {#if answersProposal(i) && !wide}<Answering {desk} incident={i} />{/if}
     </div>
@@ -91,7 +91,7 @@
   {/if}
   {#if tapping}<MapTask incident={i} map={task.map} />
   {:else}
-    <div class="steps" class:wide>
+    <div class={['steps', { wide }]}>
       <StepBar>
         {#if task.owesWord}<button type="button" class="act big" onclick={() => (task.sheet = 'word')}>{say('patrol.word')}</button>{/if}
         {#if !task.over && task.inVillage}<VillageSteps {task} />

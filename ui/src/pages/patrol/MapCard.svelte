@@ -47,7 +47,7 @@
 {/snippet}
 
 {#snippet view()}
-  <div class="view" class:folded>
+  <div class={['view', { folded }]}>
     {#if folded}
       <button type="button" class="plain open" onclick={() => (task.mapWanted = true)}>
         {#if !task.tabbed || searcher.sector}{@render title()}{/if}
@@ -80,7 +80,7 @@
   {/if}
 {/snippet}
 
-<div class="card" class:tabbed={task.tabbed} class:sector={searcher.sector} bind:clientHeight={task.room}>
+<div class={['card', { tabbed: task.tabbed, sector: searcher.sector }]} bind:clientHeight={task.room}>
   {#if task.tabbed}
     <Tabs {tabs} bind:open={task.tab}>
       {#if task.tab === 'map'}{@render view()}

@@ -37,14 +37,14 @@
 
 <section class="card" aria-label={say('patrol.work')}>
   <div>
-    <p class="what" class:long={(note?.length ?? 0) > 24}>{#if note}<Written text={note} />{:else}{cardWords(i.card?.what)}{/if}</p>
+    <p class={['what', { long: (note?.length ?? 0) > 24 }]}>{#if note}<Written text={note} />{:else}{cardWords(i.card?.what)}{/if}</p>
     <p class="quiet"><DeviceMark of={i} {category} />{whereWords(desk, i.place)}</p>
     <!-- A quarrel's questions only decided who gets it. -->
     {#if !hasAgreement(i, category)}<Told {task} />{/if}
     {#if running.length && left === undefined}
       <p>{say('course.due')} {dayOf(due)} {hourOf(due)}</p>
     {:else if running.length && left !== undefined}
-      <p class:due={left < soon}>{say(left < 0 ? 'sheet.overdue' : 'sheet.due', { time: spanWords(new Date(due).toISOString(), undefined, clock.now), left: lengthWords(Math.abs(left)) })}</p>
+      <p class={{ due: left < soon }}>{say(left < 0 ? 'sheet.overdue' : 'sheet.due', { time: spanWords(new Date(due).toISOString(), undefined, clock.now), left: lengthWords(Math.abs(left)) })}</p>
     {/if}
     <Appointment {task} />
     {#if isLiaisonFor(i, desk.session.person)}<p class="quiet">{say('deliver.private')}</p>{/if}

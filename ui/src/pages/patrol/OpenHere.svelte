@@ -36,9 +36,9 @@
 
 <section aria-label={say('visit.open')}>
   <h2>{say('visit.open')}</h2>
-  <ul class:card={others.length + listed.length}>
+  <ul class={{ card: others.length + listed.length }}>
     {#each others as o (o.id)}
-      {@const standing = standingOf(o, desk.county.category(o.category), desk.session.person, undefined, clock.now)}
+      {const standing = $derived(standingOf(o, desk.county.category(o.category), desk.session.person, undefined, clock.now))}
       <IncidentRow {desk} of={o} incident={o} task={undefined} {standing} select={() => select(o.id)} />
     {/each}
     {#each listed as o (o.id)}<li class="lent"><b><Written text={o.mine?.note ?? cardWords(o.card.what)} /></b> <span class="quiet">{whereWords(desk, o.place)}</span></li>{/each}

@@ -18,7 +18,7 @@
   <ul>
     {#each all.slice(0, maxShown) as [call] (call && nameOf(call))}
       {#if call}
-        {@const { desk, ringing: { frame: f } } = call}
+        {const { desk, ringing: { frame: f } } = $derived(call)}
         <li>
           <button type="button" class="tile" onclick={() => pick(nameOf(call))}>
             <strong>{#if f.drill}<DrillMark />{/if} <GradeMark grade={f.grade} /> {categoryWords(desk.county.category(f.category), f.category)}</strong>

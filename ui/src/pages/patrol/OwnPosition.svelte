@@ -16,8 +16,8 @@
   const notice = $derived(own.placing ? say('patrol.position.placing') : own.trouble ? say(`patrol.position.${own.trouble}`) : '');
 </script>
 
-<div class:hidden={good && own.following && !notice}>
-  <p class:quiet={good} class:doubtful={!good}>
+<div class={{ hidden: good && own.following && !notice }}>
+  <p class={{ quiet: good, doubtful: !good }}>
     <span aria-live="polite">{notice}</span>
     {#if !notice}{words}{/if}
   </p>

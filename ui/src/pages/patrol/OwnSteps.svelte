@@ -83,7 +83,7 @@
     {#if task.reportsWay}{@render own('')}{:else}<button type="button" onclick={() => (task.sheet = 'cannot')}>{say('work.cannot')}</button>{/if}
   {/if}
 {:else if task.works}
-  {@const [sheet, name] = reportOf(task)}
+  {const [sheet, name] = $derived(reportOf(task))}
   <button type="button" onclick={() => (task.sheet = sheet)}>{say(name)}</button>
 {:else if task.leads && may(i, 'announced')}{@render speak('')}
 {:else if under}<button type="button" onclick={() => (task.sheet = 'way')}>{say('sheet.way')}</button>{/if}

@@ -32,7 +32,7 @@
   <SupportBar {desk} incident={i} {show} />
 {/each}
 {#each pageDesks.desks as d (d)}
-  {@const own = d === desk ? opened : undefined}
+  {const own = $derived(d === desk ? opened : undefined)}
   <CheckInBar desk={d} opened={own} {show} />
   {#if !isShutOut(d)}
     <TeamBars desk={d} opened={own} show={(id) => show(d, id)} />

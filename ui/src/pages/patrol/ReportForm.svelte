@@ -103,7 +103,7 @@
         {#if led}<p class="notice" role="status">{say('still.led', { what: categoryWords(led, led.id) })}</p>
         {:else if bypassesVillage(category, answers)}<p class="notice" role="status">{say('report.bypass')}</p>{/if}
         {#if own && !village.foreign}
-          {@const work = own}
+          {const work = $derived(own)}
           <button type="button" onclick={() => void send({ answers: work.answers })}>{say('village.take')}</button>
           {#if work.done}<button type="button" onclick={() => void send(work)}>{say(work.done.code === agreed ? 'phone.report.agreed' : 'phone.report.done')}</button>{/if}
         {/if}

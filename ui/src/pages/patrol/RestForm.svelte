@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Rest } from '../../lib/api/api';
+  import { withTick } from '../../lib/browser/ticks';
   import { clock } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { fieldsOf, restingWords, restOf } from '../../lib/county/rest';
@@ -43,14 +44,14 @@
   <fieldset>
     <legend><strong>{say('rest.days')}</strong></legend>
     <div class="week">
-      {#each week as day (day)}<label class="choice"><input type="checkbox" value={day} bind:group={form.days} />{say(`rest.day.${day}`)}</label>{/each}
+      {#each week as day (day)}<label class="choice"><input type="checkbox" bind:checked={() => form.days.includes(day), (on) => (form.days = withTick(week, form.days, day, on))} />{say(`rest.day.${day}`)}</label>{/each}
     </div>
   </fieldset>
   <div class="pair">
     <label><strong>{say('rest.away')}</strong><input type="date" min={dayOf(clock.now)} bind:value={form.away} /></label>
     {#if form.away}<button type="button" onclick={() => (form.away = '')}>{say('rest.away.clear')}</button>{/if}
   </div>
-  <p role="status" class:notice={bell.view?.resting}>{#if saved === JSON.stringify(form)}<strong>{say('rest.saved')}</strong>{/if} {now}</p>
+  <p role="status" class={{ notice: bell.view?.resting }}>{#if saved === JSON.stringify(form)}<strong>{say('rest.saved')}</strong>{/if} {now}</p>
   <Trouble said={bell.trouble} />
   <button type="submit" class="act" disabled={bell.busy || empty}>{say('rest.save')}</button>
 </form>

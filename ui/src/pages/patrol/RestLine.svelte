@@ -25,8 +25,8 @@
 </script>
 
 {#if bell.view && bell.reachable && (bell.view.resting || !desk.own.duty)}
-  {@const { rest, resting } = bell.view}
-  {@const away = awayEnd(rest, clock.now)}
+  {const { rest, resting } = $derived(bell.view)}
+  {const away = $derived(awayEnd(rest, clock.now))}
   <div>
     <p role="status">{resting ? restingWords(resting, rest, clock.now) : say(away ? 'rest.now.shift' : 'rest.still')}</p>
     {#if away}

@@ -74,7 +74,7 @@
   {:else if closes}
     <p role="status">{say('work.answered')}</p>
   {:else if referrals.length}
-    {@const waits = referrals.filter((d) => d.step !== 'answered').map((d) => roleName(d.department))}
+    {const waits = $derived(referrals.filter((d) => d.step !== 'answered').map((d) => roleName(d.department)))}
     <p role="status">{waits.length ? say('work.waits', { who: waits.join(say('village.and')) }) : say('refer.answered')}</p>
   {:else if !i.offered && !task.part.assigned}
     <p role="status">{say('work.up')}</p>
@@ -86,8 +86,8 @@
     {#if Date.parse(agreedAt) > clock.now}<p class="quiet">{say('work.ends.visit', { time: visitWords(agreedAt, clock.now) })}</p>{/if}
     <button type="button" class="act big" onclick={settle}>{closes ? say('work.close', { outcome }) : say('work.agreed')} <small>{alongWords(ready.way, category)}</small></button>
   {:else if task.works}
-    {@const [sheet, name] = reportOf(task)}
-    {@const others = Boolean(way?.barred) || (referrals.length > 0 && !closes)}
-    <button type="button" class="big" class:act={!others} onclick={() => (task.sheet = sheet)}>{say(name)}</button>
+    {const [sheet, name] = $derived(reportOf(task))}
+    {const others = $derived(Boolean(way?.barred) || (referrals.length > 0 && !closes))}
+    <button type="button" class={['big', { act: !others }]} onclick={() => (task.sheet = sheet)}>{say(name)}</button>
   {/if}
 {/if}

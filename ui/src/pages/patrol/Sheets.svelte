@@ -77,7 +77,7 @@
 {:else if sheet}
   {#key sheet}
     <Dialog title={say(titles[sheet])} {close}>
-      <div class:talk={sheet === 'messages'}>
+      <div class={{ talk: sheet === 'messages' }}>
         {#if sheet === 'details'}{@render details()}
         {:else if sheet === 'messages'}<Messages {desk} incident={i} />
         {:else if sheet === 'people'}

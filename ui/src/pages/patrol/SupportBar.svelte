@@ -23,13 +23,13 @@
 </script>
 
 {#each calls as s (s.by)}
-  {@const title = say(s.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person: desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by)) })}
-  {@const at = callerAt(desk.county, s)}
+  {const title = $derived(say(s.missed ? 'checkin.missed.by' : 'dispatch.support.from', { person: desk.county.nameOf(s.by, s.name ?? nameIn(i, s.by)) }))}
+  {const at = $derived(callerAt(desk.county, s))}
   <!-- Somebody who cannot answer the call must still get his orders. -->
   <Bar kind="urgent" rank={mayGo ? 'support' : 'news'} label={title}>
     <span><strong>{title}</strong></span>
     <p class="whole">{[at && desk.own.exact && whereParts(desk, at, '').pop(), say('support.nobody')].filter(Boolean).join(' · ')}</p>
-    {#if mayGo}<button type="button" class:act={leadsSearch(desk, i)} onclick={() => go(s.event)}>{say('patrol.support.going')}</button>{/if}
+    {#if mayGo}<button type="button" class={{ act: leadsSearch(desk, i) }} onclick={() => go(s.event)}>{say('patrol.support.going')}</button>{/if}
   </Bar>
 {/each}
 

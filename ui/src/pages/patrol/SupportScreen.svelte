@@ -55,7 +55,7 @@
 </script>
 
 <div bind:this={box} class="support" role="alertdialog" aria-modal="true" aria-labelledby="support-title" tabindex="-1">
-  <header class:fine>
+  <header class={{ fine }}>
     <h1 id="support-title">{say(fine ? 'checkin.fine.title' : f.missed ? 'checkin.missed.title' : 'patrol.support.title')}</h1>
     <p>{fine ? say('checkin.fine.why') : say(support?.place ? 'support.place.call' : support || f.missed ? 'support.place.task' : 'support.place', { where: whereWords(desk, place) })}</p>
   </header>

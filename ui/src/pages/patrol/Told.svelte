@@ -12,6 +12,6 @@
 </script>
 
 {#each Object.entries(i.told ?? {}) as [q, a] (q)}
-  {@const asked = questionAsAnswered(category, q, a, i)}
+  {const asked = $derived(questionAsAnswered(category, q, a, i))}
   <p><span class="quiet">{asked?.name[chosen.language] ?? say('name.unknown')}</span> <Written text={asked?.chooses ? desk.county.nameOf(a) : answerWords(asked, a)} /></p>
 {/each}

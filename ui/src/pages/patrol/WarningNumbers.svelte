@@ -15,7 +15,7 @@
 </script>
 
 <section class="card" aria-label={village.name}>
-  <p role="status" class:notice={progress === 'unsent' || progress === 'provisional'}>
+  <p role="status" class={{ notice: progress === 'unsent' || progress === 'provisional' }}>
     <strong>{village.name}</strong>
     {say(`warned.numbers.${progress}`, { time: minuteWords(village.numbers?.at), by: village.numbers?.by ?? '' })}
   </p>

@@ -41,7 +41,7 @@
     {:else if w.held}<p class="notice" role="status">{say('held.tag')}</p>
     {:else if warned.unsentAnswer(w) && feed.state !== 'up'}<p class="notice" role="status">{say('warned.answer.unsent')}</p>
     {:else if answer === 'away'}<p class="notice" role="status">{say('warned.away.said')}</p>{/if}
-    {#if open}<p class="advice" class:alone={!counts}>{adviceWords(w.terms)}</p>{/if}
+    {#if open}<p class={['advice', { alone: !counts }]}>{adviceWords(w.terms)}</p>{/if}
     {#if open && silent.length}
       <section class="card silent">
         <h2>{say('warned.silent', { n: silent.length })}</h2>

@@ -41,12 +41,12 @@
     {#if silent.length}<p class="notice"><strong>{say('warned.silent', { n: silent.length })}</strong><br />{silent.join(say('village.and'))}</p>{/if}
     <div class="card">
       <p class="quiet">{whose}</p>
-      <p id="warning-advice" class:long={w.terms.advice.length > 60}>{adviceWords(w.terms)}</p>
+      <p id="warning-advice" class={{ long: w.terms.advice.length > 60 }}>{adviceWords(w.terms)}</p>
     </div>
     <p class="quiet">{untilWords(w)}</p>
     {#if warned.trouble[w.id]}<p class="notice" role="alert">{warned.trouble[w.id]}</p>{/if}
   </div>
-  <div class="foot" class:settled>
+  <div class={['foot', { settled }]}>
     <StepBar>
       <Unheard {sound} />
       {#if !w.mine?.lacks_words}<p class="quiet">{say('warned.or_again')}</p>{/if}

@@ -25,7 +25,7 @@
   <div>
     <ol>
       {#each i.steps ?? [] as s (s.at + s.step)}
-        {@const [what, result] = doneWords(category, s)}
+        {const [what, result] = $derived(doneWords(category, s))}
         <li>
           ✓ {what}
           {#if s.result}· <strong>{result}</strong>{/if}

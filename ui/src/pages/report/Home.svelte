@@ -38,7 +38,7 @@
       {#if mine.length}
         <ul aria-label={say('report.mine')}>
           {#each mine as c (c.id)}
-            {@const fresh = unread(desk.county.incidents.get(c.incident ?? ''), undefined)}
+            {const fresh = $derived(unread(desk.county.incidents.get(c.incident ?? ''), undefined))}
             <li>
               <button type="button" class="tile" onclick={() => reports.go({ at: 'call', id: c.id })}>
                 <span>

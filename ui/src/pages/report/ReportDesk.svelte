@@ -52,7 +52,7 @@
 {#if desk.county.known}<div hidden><VillageWarnings {desk} home={reports.station} loaded={(list) => (warnings = list)} /></div>{/if}
 <div class="report">
   <!-- A sheet has a head of its own. -->
-  <header class:hidden={inSheet}>
+  <header class={{ hidden: inSheet }}>
     <h1>{station || say('report.title')}</h1>
     <LinkMark {desk} />
     {#if call}
@@ -77,7 +77,7 @@
   </main>
   {#if !call}
     <footer>
-      {#each ['110', '119', '120'] as const as s (s)}<a class:sos={s === '110'} href="tel:{s}"><strong>{s}</strong> {say(`service.${s}`)}</a>{/each}
+      {#each ['110', '119', '120'] as const as s (s)}<a class={{ sos: s === '110' }} href="tel:{s}"><strong>{s}</strong> {say(`service.${s}`)}</a>{/each}
     </footer>
   {/if}
 </div>

@@ -48,8 +48,8 @@
 {#if (open && !typed) || reports.asksVillage}{@render words()}{/if}
 {#if open || reports.asksVillage}
   {#if where.own}
-    {@const accuracy = where.own.radius ?? 0}
-    {@const coarse = isCoarse({ at: 0, accuracy })}
+    {const accuracy = $derived(where.own.radius ?? 0)}
+    {const coarse = $derived(isCoarse({ at: 0, accuracy }))}
     <p class={coarse ? 'notice' : 'fine'} role="status">{coarse ? say('report.position.coarse', { distance: distanceWords(accuracy) }) : say('report.position.used')}</p>
   {:else if where.locates}
     <button type="button" disabled={where.asking} onclick={() => where.locate()}>{say(where.asking ? 'report.position.asking' : 'report.position')}</button>

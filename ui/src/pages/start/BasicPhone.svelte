@@ -26,7 +26,7 @@
   <figcaption><strong>{say(`basic.${owner}`)}</strong> <span class="mark">{say('basic.simulated')}</span></figcaption>
   <div class="body">
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="screen" class:off={!display} role="log" tabindex="0" aria-label={say('basic.screen')}>
+    <div class={['screen', { off: !display }]} role="log" tabindex="0" aria-label={say('basic.screen')}>
       {#if !display}
         <p class="call">{say('basic.off')}</p>
       {:else if display.state !== 'idle'}

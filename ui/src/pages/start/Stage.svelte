@@ -63,7 +63,7 @@
     {/if}
     {#each screens as s (s.id)}
       {#if wide || story.playing || seen === s.id}
-        <figure class={s.id} class:seen={story.playing && seen === s.id} class:away={!wide && seen !== s.id} style="--w:{s.width};--h:{s.height}">
+        <figure class={[s.id, { seen: story.playing && seen === s.id, away: !wide && seen !== s.id }]} style="--w:{s.width};--h:{s.height}">
           <figcaption><strong>{say(s.name)}</strong> <span class="quiet">{say(s.whose)}</span></figcaption>
           <div class="frame">
             <!-- Only the phone plays sound. It may, because the page was tapped before the frame loads. -->

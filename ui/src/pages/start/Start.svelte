@@ -80,7 +80,7 @@
         <li>
           <a href={s.url}>{s.name}</a>
           <span class="quiet">{s.township}</span>
-          <span class:dead={!s.alive}>{say(s.alive ? 'dispatch.station.alive' : 'dispatch.station.dead')}</span>
+          <span class={{ dead: !s.alive }}>{say(s.alive ? 'dispatch.station.alive' : 'dispatch.station.dead')}</span>
         </li>
       {/each}
     </ul>

@@ -40,10 +40,10 @@
   });
 </script>
 
-<form class="card pane" aria-labelledby="new-map" class:aside={change.preview} onsubmit={send}>
+<form class={['card pane', { aside: change.preview }]} aria-labelledby="new-map" onsubmit={send}>
   <h2 id="new-map">{say(first ? 'basemap.first' : 'basemap.new')}</h2>
   <div
-    class="drop" class:over
+    class={['drop', { over }]}
     role="group"
     aria-label={say('basemap.files')}
     ondragover={(e) => {

@@ -24,7 +24,7 @@
       {#if problem?.preview}<p>{say('basemap.again')}</p>{:else if todo}<p>{todo}</p>{/if}
     </div>
   {:else if o.state !== 'none'}
-    <p class:done={o.state !== 'waiting'}>{say(`basemap.${o.state}`)}</p>
+    <p class={{ done: o.state !== 'waiting' }}>{say(`basemap.${o.state}`)}</p>
   {/if}
 </div>
 

@@ -74,7 +74,7 @@
 <form class="card" onsubmit={save} aria-busy={busy}>
   <h2>{input ? say('inputs.edit.title', { name: input.name }) : say('inputs.add')}</h2>
   <p class="notice" id="input-kept">{say('inputs.kept')}</p>
-  <label>{say('inputs.name')}<input use:focus required maxlength={maxName} placeholder={say('inputs.name.hint')} aria-describedby="input-kept" bind:value={form.name} /></label>
+  <label>{say('inputs.name')}<input {@attach focus} required maxlength={maxName} placeholder={say('inputs.name.hint')} aria-describedby="input-kept" bind:value={form.name} /></label>
   <div class="pair">
     <label>
       {say('admin.station')}
@@ -112,7 +112,7 @@
     <label>{say('inputs.topic')}<input maxlength="200" autocapitalize="off" spellcheck="false" aria-describedby="input-topic" bind:value={form.topic} /></label>
     <small class="quiet" id="input-topic">{say('inputs.topic.hint')}</small>
   </details>
-  {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
+  {#if trouble}<p class="notice" role="alert" {@attach reveal}>{trouble}</p>{/if}
   {#if stale && input}<InputFacts {input} {county} station={stationName(input.station)} />{/if}
   <div class="buttons">
     <button class="act" disabled={busy}>{say('villages.save')}</button>

@@ -59,16 +59,16 @@
 <section class="card" aria-label={v.name} aria-busy={busy}>
   <div class="head">
     <div class="buttons">
-      <h2 tabindex="-1" use:focus>{v.name}</h2>
-      <span class="figures" class:notice={mode !== 'on'}>{modeWords(v, clock.now)}</span>
+      <h2 tabindex="-1" {@attach focus}>{v.name}</h2>
+      <span class={['figures', { notice: mode !== 'on' }]}>{modeWords(v, clock.now)}</span>
     </div>
     <button type="button" class="plain back" onclick={() => close()}>{say('inputs.back')}</button>
   </div>
   {#each notices as notice, k (k)}<p class="notice">{notice}</p>{/each}
-  {#if made}{#key made}<div use:reveal><InputAddress {made} done={() => inputs.addresses.delete(v.id)} /></div>{/key}{/if}
+  {#if made}{#key made}<div {@attach reveal}><InputAddress {made} done={() => inputs.addresses.delete(v.id)} /></div>{/key}{/if}
   <div role="status" class="test">
     {#if mode === 'testing'}
-      {@const { step, at } = testStep(v)}
+      {const { step, at } = $derived(testStep(v))}
       <p class="notice step {step}">{say(`inputs.test.${step}`, { time: timeOf(at, clock.now) })}</p>
       {#if step !== 'wait'}<p>{say('inputs.test.means', { time: timeOf(v.until, clock.now) })}</p>{/if}
     {:else if tested && mode === 'on' && inForce(v)}
@@ -85,7 +85,7 @@
     <button type="button" disabled={busy} onclick={edit}>{say('inputs.edit')}</button>
   </div>
   {#if mode === 'on'}<small class="quiet" id="input-test">{say('inputs.test.about', { n: testMinutes })}</small>{/if}
-  {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
+  {#if trouble}<p class="notice" role="alert" {@attach reveal}>{trouble}</p>{/if}
   <InputFacts input={v} {county} station={stationName(v.station)} />
   <div class="buttons">
     <button type="button" disabled={busy} onclick={() => (asking = 'new_secret')}>{say('inputs.new_secret')}</button>
@@ -94,7 +94,7 @@
 </section>
 
 {#if asking}
-  {@const what = asking}
+  {const what = $derived(asking)}
   <Dialog title={say(`inputs.${what}`)} close={() => (asking = undefined)}>
     <p>{say(`inputs.${what}.means`, { name: v.name })}</p>
     <div class="buttons answers">

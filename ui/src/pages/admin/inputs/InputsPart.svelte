@@ -69,7 +69,7 @@
 
 {#if trouble || inputs.trouble}<p role="alert" class="notice top">{trouble || inputs.trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
 {#if inputs.older.length}<p role="alert" class="notice top">{say('inputs.older', { stations: inputs.older.map(stationName).join(say('village.and')) })}</p>{/if}
-<main class="columns" aria-busy={!inputs.readAt} class:open={chosenID === '' || chosen}>
+<main class={['columns', { open: chosenID === '' || chosen }]} aria-busy={!inputs.readAt}>
   <section class="list" aria-label={say('inputs.list')}>
     <div class="tools">
       <input type="search" aria-label={say('inputs.search')} placeholder={say('inputs.search')} bind:value={search} />
@@ -79,7 +79,7 @@
       </select>
       <button type="button" class="act" onclick={() => choose('')}>{say('inputs.add')}</button>
     </div>
-    <p role="status" class:notice={said}>{said}</p>
+    <p role="status" class={{ notice: said }}>{said}</p>
     {#if inputs.readAt}
       <div class="count">
         <p class="quiet">

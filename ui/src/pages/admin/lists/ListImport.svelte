@@ -55,7 +55,7 @@
   <fieldset class="card" disabled={list.applying}>
     {@render children?.()}
     {#if list.interrupted}<p class="notice" role="alert">{say('list.interrupted', { file: list.interrupted })}</p>{/if}
-    <div class="drop" class:over>
+    <div class={['drop', { over }]}>
       <label class="file-button">
         {say(finished ? 'list.choose.next' : list.file ? 'list.choose.again' : 'list.choose')}
         <input

@@ -26,7 +26,7 @@
 </script>
 
 <div bind:this={box} class="card pane" tabindex="-1">
-  <div role="status"><h2 class:whole class:notice={!whole && stage !== 'applying'}>{headline}</h2></div>
+  <div role="status"><h2 class={{ whole, notice: !whole && stage !== 'applying' }}>{headline}</h2></div>
   {#if stage === 'applying'}
     <progress aria-label={say('list.applying')} max={Math.max(1, total)} value={done || undefined}></progress>
     <p class="figures">{say('list.progress', { done, total })} <span class="quiet">{run.said?.[chosen.language]}</span></p>
@@ -35,7 +35,7 @@
     {#each run.notes as note, k (k)}<p class="notice">{note[chosen.language]}</p>{/each}
     {#if pending}<p>{say('list.pending', { n: pending })}</p>{/if}
     {#if stage !== 'finished'}<p>{say(pending ? 'list.resume.later' : 'list.resume')}</p>{/if}
-    {#if !whole}<button type="button" class:act={!pending} onclick={check}>{say('list.check')}</button>{/if}
+    {#if !whole}<button type="button" class={{ act: !pending }} onclick={check}>{say('list.check')}</button>{/if}
     {#if stage === 'finished' && same}<p>{say('list.finished.same', { n: same })}</p>{/if}
     {#if stage === 'finished' && left.length}
       <p>{say('list.finished.left', { n: left.length })}</p>

@@ -54,7 +54,7 @@
     {#each some as q (keyOf(q))}
       <label>
         <span><strong>{q.word}</strong> <span class="quiet">{sayOr(`list.word.rows.${q.column}`, say('list.word.rows', { column: label(q.column), n: q.rows }), { n: q.rows })}</span></span>
-        <select class:open={!meaning(q)} value={meaning(q)} onchange={(e) => list.setWord(q, e.currentTarget.value)}>
+        <select class={{ open: !meaning(q) }} value={meaning(q)} onchange={(e) => list.setWord(q, e.currentTarget.value)}>
           <option value="" disabled>{say('list.word.open')}</option>
           <option value={noMeaning}>{sayOr(`list.word.none.${q.column}`, say('list.word.none'))}</option>
           {#if q.options.length}<optgroup label={say('list.word.likely')}>{@render options(q.options)}</optgroup>{/if}
@@ -83,7 +83,7 @@
   </section>
 {/if}
 {#if asked.length}
-  {@const n = asked.filter((q) => !meaning(q)).length}
+  {const n = $derived(asked.filter((q) => !meaning(q)).length)}
   <section aria-label={say('list.words')}>
     <h2>{say('list.words')}</h2>
     <p class="quiet">{n ? say('list.words.hint', { n }) : say('list.words.answered')}</p>

@@ -40,7 +40,7 @@
         </thead>
         <tbody>
           {#each some as row (row)}
-            {@const mark = fits(row, 'losing') ? 'losing' : row.outcome}
+            {const mark = $derived(fits(row, 'losing') ? 'losing' : row.outcome)}
             <tr class={mark}>
               <td class="outcome"><span class="mark {mark}">{say(`list.rows.${mark}`)}</span></td>
               <td class="name"><strong>{row.name}</strong> <span class="quiet">{row.where}</span></td>
@@ -48,7 +48,7 @@
                 {#each row.losses ?? [] as t, k (k)}<p class="loss"><span aria-hidden="true">−</span> {t[chosen.language]}</p>{/each}
                 {#each row.warnings ?? [] as t, k (k)}<p><span class="mark warned">{say('list.rows.warned')}</span> {t[chosen.language]}</p>{/each}
                 {#each row.changes ?? [] as t, k (k)}<p class="change">{t[chosen.language]}</p>{/each}
-                {#each row.notes ?? [] as t, k (k)}<p class:quiet={row.outcome !== 'wrong'}>{t[chosen.language]}</p>{/each}
+                {#each row.notes ?? [] as t, k (k)}<p class={{ quiet: row.outcome !== 'wrong' }}>{t[chosen.language]}</p>{/each}
               </td>
               <td class="line quiet figures">{sheetIn(row.sheet ?? '', chosen.language)} <span>{say('list.line', { n: row.line })}</span></td>
             </tr>

@@ -18,13 +18,13 @@
   {:else if o.state === 'done'}
     <p class="bar done">{say('admin.done')}</p>
   {:else if o.state === 'older'}
-    <div class="bar wait" use:reveal>
+    <div class="bar wait" {@attach reveal}>
       <p><strong>{say('admin.older', { stations: names })}</strong></p>
       <p>{say('admin.older.do')}</p>
       <button type="button" onclick={() => void registry.passOver(o.stations)}>{say('admin.older.over')}</button>
     </div>
   {:else if o.state === 'refused'}
-    <p class="bar wait" role="alert" use:reveal>{say('admin.refused', { why: reasonOf(o.error) })}</p>
+    <p class="bar wait" role="alert" {@attach reveal}>{say('admin.refused', { why: reasonOf(o.error) })}</p>
   {/if}
 </div>
 

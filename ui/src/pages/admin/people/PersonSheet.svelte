@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { DeviceInfo, Grant, Member, MemberDetail, Unrung } from '../../../lib/api/api';
+  import { withTick } from '../../../lib/browser/ticks';
   import { isTrusted } from '../../../lib/session/stationdirectory';
   import { chosen, say } from '../../../words/words.svelte';
   import Confirm from '../Confirm.svelte';
@@ -149,7 +150,7 @@
     <legend>{say('person.skills')}</legend>
     <div class="skills">
       {#each registry.skills as s (s.id)}
-        <label class="choice"><input type="checkbox" value={s.id} bind:group={skills} />{s.name[chosen.language]}</label>
+        <label class="choice"><input type="checkbox" bind:checked={() => skills.includes(s.id), (on) => (skills = withTick(registry.skills.map(({ id }) => id), skills, s.id, on))} />{s.name[chosen.language]}</label>
       {/each}
     </div>
   </fieldset>

@@ -1,6 +1,5 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { AriaAttributes } from 'svelte/elements';
   import { say } from '../../../words/words.svelte';
   import { amountsOf, type Amount, valueOf } from './amounts';
 
@@ -10,11 +9,12 @@
     label: string;
     value: string;
     placeholder: string;
-    marks: AriaAttributes;
+    /** The id of the notice that says what is wrong, if something is. */
+    notice: string | undefined;
     type: (value: string) => void;
     check: () => void;
   }
-  const { rings, label, value, placeholder, marks, type, check }: Props = $props();
+  const { rings, label, value, placeholder, notice, type, check }: Props = $props();
 
   let amounts = $state<Amount[]>([]);
   $effect.pre(() => {
@@ -45,7 +45,7 @@
     <div>
       {#if rings}<span aria-hidden="true">{nameOf(k)}</span>{/if}
       {#if a.unit !== 'county'}
-        <input inputmode="decimal" maxlength="20" aria-label={nameOf(k)} value={a.number} placeholder={rings ? '' : placeholder} {...marks} oninput={(e) => put(k, { number: e.currentTarget.value }, false)} onchange={check} />
+        <input inputmode="decimal" maxlength="20" aria-label={nameOf(k)} value={a.number} placeholder={rings ? '' : placeholder} aria-invalid={notice !== undefined} aria-describedby={notice} oninput={(e) => put(k, { number: e.currentTarget.value }, false)} onchange={check} />
       {/if}
       <select aria-label={say('rules.unit', { of: nameOf(k) })} value={a.unit} onchange={(e) => put(k, { unit: e.currentTarget.value as Amount['unit'] }, true)}>
         {#each units as unit (unit)}<option value={unit}>{say(`rules.unit.${unit}`)}</option>{/each}

@@ -11,7 +11,7 @@
   const value = $derived(draft.value(row, field));
   const label = $derived(field.label[chosen.language]);
   const wrong = $derived(draft.mistakes(row, field.id)[0]);
-  const marks = $derived({ 'aria-invalid': wrong !== undefined, 'aria-describedby': wrong && id });
+  const notice = $derived(wrong && id);
   const placeholder = $derived(field.value ? '' : field.shown[chosen.language]);
   // A later change of a list may have removed a choice, or ticked a new one.
   const isOffered = (choice: string): boolean => choices.some((c) => c.id === choice);
@@ -28,9 +28,9 @@
   const tick = (choice: string, on: boolean): void => choose((on ? [...ticked, choice] : ticked.filter((c) => c !== choice)).join(','));
 </script>
 
-<div class:wide={['text', 'rings', 'several', 'flag'].includes(field.kind)}>
+<div class={{ wide: ['text', 'rings', 'several', 'flag'].includes(field.kind) }}>
   {#if field.kind === 'several'}
-    <fieldset aria-describedby={wrong && id}>
+    <fieldset aria-describedby={notice}>
       <legend>{label}</legend>
       <div class="ticks">
         {#each choices as c (c.id)}
@@ -40,12 +40,12 @@
       {#if field.id === 'nearby' && placeholder && !ticked.length}<p class="quiet hint">{placeholder}</p>{/if}
     </fieldset>
   {:else if field.kind === 'flag'}
-    <label class="choice"><input type="checkbox" checked={value !== ''} {...marks} onchange={(e) => choose(e.currentTarget.checked ? 'true' : '')} />{label}</label>
+    <label class="choice"><input type="checkbox" checked={value !== ''} aria-invalid={notice !== undefined} aria-describedby={notice} onchange={(e) => choose(e.currentTarget.checked ? 'true' : '')} />{label}</label>
   {:else if field.kind === 'rings' || field.kind === 'duration'}
-    <RuleAmounts rings={field.kind === 'rings'} {label} {value} {placeholder} {marks} {type} {check} />
+    <RuleAmounts rings={field.kind === 'rings'} {label} {value} {placeholder} {notice} {type} {check} />
   {:else if field.kind === 'one'}
     <label for="{id}-input">{label}</label>
-    <select id="{id}-input" value={isOffered(value) ? value : ''} {...marks} onchange={(e) => choose(e.currentTarget.value)}>
+    <select id="{id}-input" value={isOffered(value) ? value : ''} aria-invalid={notice !== undefined} aria-describedby={notice} onchange={(e) => choose(e.currentTarget.value)}>
       {#if (!value || field.excludes) && !isOffered('')}<option value="">{say(field.excludes ? 'rules.select.none' : 'rules.select')}</option>{/if}
       {#each choices as c (c.id)}<option value={c.id}>{c.name[chosen.language]}</option>{/each}
     </select>
@@ -59,7 +59,8 @@
       maxlength="4000"
       {value}
       placeholder={field.kind === 'number' ? placeholder : ''}
-      {...marks}
+      aria-invalid={notice !== undefined}
+      aria-describedby={notice}
       oninput={(e) => type(e.currentTarget.value)}
       onchange={check}
     />

@@ -54,8 +54,8 @@
 <div class="list" role="group" aria-label={what} tabindex="-1" bind:this={root}>
   <ol>
     {#each items as item, k (item)}
-      {@const name = nameOf(item)}
-      {@const details = detailsOf(item)}
+      {const name = $derived(nameOf(item))}
+      {const details = $derived(detailsOf(item))}
       {#if name}
         <li>
           <div class="line">

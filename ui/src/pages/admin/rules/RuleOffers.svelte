@@ -21,7 +21,7 @@
 {#snippet card(o: RuleOffer)}
   <section class="card" aria-labelledby="{uid}-{o.id}">
     <h3 id="{uid}-{o.id}" tabindex="-1">{o.title[chosen.language]}</h3>
-    {#each o.does as line, k (k)}<p class:quiet={k > 0}>{line[chosen.language]}</p>{/each}
+    {#each o.does as line, k (k)}<p class={{ quiet: k > 0 }}>{line[chosen.language]}</p>{/each}
     {#if o.warning}<p class="notice">{o.warning[chosen.language]}</p>{/if}
     <div class="buttons">
       {#if answer(o)}

@@ -62,14 +62,14 @@
 </script>
 
 <main aria-busy={!draft.form}>
-  <div class="columns" class:open={row || offering}>
+  <div class={['columns', { open: row || offering }]}>
     <section class="list" aria-label={say('rules.list')}>
       {#if offers.length}
         <button type="button" aria-pressed={offering} onclick={() => show(section, offersID)}>{open ? say('offers.open', { n: open }) : say('offers.title')}</button>
       {/if}
       <div class="sections">
         {#each offered as s (s)}
-          <button type="button" class:act={s === section} aria-pressed={s === section} onclick={() => show(s, s === 'sign_in' ? s : undefined)}>{say(`rules.section.${s}`)}</button>
+          <button type="button" class={{ act: s === section }} aria-pressed={s === section} onclick={() => show(s, s === 'sign_in' ? s : undefined)}>{say(`rules.section.${s}`)}</button>
         {/each}
       </div>
       <p class="quiet">{say(`rules.about.${section}`)}</p>

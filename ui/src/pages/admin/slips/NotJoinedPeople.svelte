@@ -12,7 +12,7 @@
   {#each people as p (p.id)}
     <li>
       <span><strong>{p.name}</strong> <span class="quiet figures">{roleWords(p.roles)} {p.phone ?? ''}</span></span>
-      <span class:quiet={!p.slip_until}>{p.slip_until ? say('slips.has', { day: lastDay(p.slip_until) }) : say('slips.has.not')}</span>
+      <span class={{ quiet: !p.slip_until }}>{p.slip_until ? say('slips.has', { day: lastDay(p.slip_until) }) : say('slips.has.not')}</span>
     </li>
   {/each}
 </ul>

@@ -75,7 +75,7 @@
       </div>
       <p class="quiet">{say('slips.who')}</p>
       {#each shown as v (v.id)}
-        {@const open = opened[v.id] ?? (count <= fewPeople || shown.length === 1)}
+        {const open = $derived(opened[v.id] ?? (count <= fewPeople || shown.length === 1))}
         <details class="card" {open} ontoggle={(e) => e.currentTarget.open !== open && (opened[v.id] = !open)}>
           <summary><strong>{v.name}</strong> <span class="quiet">{v.township} {say('slips.count', { n: v.people.length })}</span></summary>
           {#if open}<NotJoinedPeople people={v.people} />{/if}

@@ -57,7 +57,7 @@
     <div role="group" aria-label={say('speaker.new')}><VoiceInput bind:voice longest={seconds} /></div>
   {/if}
   {#if voice}
-    {@const wav = voice}
+    {const wav = $derived(voice)}
     <button type="button" class="act" disabled={busy} onclick={() => change(() => client.sound(path, wav))}>{say(phrase.sha256 ? 'speaker.replace' : 'speaker.save')}</button>
   {/if}
   {#if trouble}<p class="notice" role="alert">{trouble}</p>{/if}

@@ -43,7 +43,7 @@
 
 {#if trouble}<p role="alert" class="notice">{trouble} <button type="button" onclick={load}>{say('signin.retry')}</button></p>{/if}
 {#if list?.older?.length}<p role="alert" class="notice">{say('speaker.older', { stations: list.older.join(', ') })}</p>{/if}
-<main class="columns" aria-busy={!list} class:open={chosen}>
+<main class={['columns', { open: chosen }]} aria-busy={!list}>
   <section class="list" aria-label={say('speaker.list')}>
     <div class="uses" role="radiogroup" aria-label={say('speaker.for')}>
       {#each uses as u (u)}<label><input type="radio" name="use" value={u} bind:group={use} /> {say(`speaker.for.${u}`)}</label>{/each}
@@ -52,13 +52,13 @@
     <input type="search" aria-label={say('speaker.search')} placeholder={say('speaker.search')} bind:value={search} />
     <label><input type="checkbox" bind:checked={onlyLacking} /> {say('speaker.lacking', { n: all.filter(lacks).length })}</label>
     {#each groups as group (group)}
-      {@const phrases = shown.filter((p) => groupOf(p) === group)}
+      {const phrases = $derived(shown.filter((p) => groupOf(p) === group))}
       {#if phrases.length}
         <h2>{say(`speaker.part.${group}`)}</h2>
         <Rows all={phrases} chosen={chosenID} choose={(id) => (chosenID = id)}>
           {#snippet row(p)}
             <span><strong>{titleOf(p)}</strong> <span class="quiet">{p.within}</span></span>
-            <span class="state" class:quiet={p.state !== 'recorded'} class:done={p.state === 'recorded'}>{say(`speaker.state.${p.state}`)}</span>
+            <span class={['state', { quiet: p.state !== 'recorded', done: p.state === 'recorded' }]}>{say(`speaker.state.${p.state}`)}</span>
           {/snippet}
         </Rows>
       {/if}

@@ -116,7 +116,7 @@
         {:else if log}
           <p class="quiet">{say('maintenance.log.lead', { n: log.lines.length })}</p>
           {#each [...log.lines].reverse() as line, k (k)}
-            <code class:wrong={line.level !== 'info'}>{dayOf(line.at)} {hourOf(line.at, true)} {line.level} {line.text}</code>
+            <code class={{ wrong: line.level !== 'info' }}>{dayOf(line.at)} {hourOf(line.at, true)} {line.level} {line.text}</code>
           {/each}
         {/if}
       </Tabs>

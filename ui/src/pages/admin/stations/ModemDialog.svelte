@@ -62,8 +62,8 @@
         <button class="act" disabled={busy}>{say(test?.id ? 'modem.again' : 'modem.start')}</button>
       </form>
     {/if}
-    {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
-    <p role="status" class:notice={running}><strong>{current?.text[chosen.language] || (test?.id ? say(modemVerdict(test)) : '')}</strong></p>
+    {#if trouble}<p class="notice" role="alert" {@attach reveal}>{trouble}</p>{/if}
+    <p role="status" class={{ notice: running }}><strong>{current?.text[chosen.language] || (test?.id ? say(modemVerdict(test)) : '')}</strong></p>
     <ol>
       {#each test?.steps ?? [] as s (s.step)}
         <li>

@@ -97,15 +97,15 @@
 
 <Dialog title={say('pair.title')} {close}>
   {#if paired}
-    <p class="outcome" class:up role="status">{say(up ? 'pair.up' : late ? 'pair.late' : 'pair.waiting', { name: pairedAs })}</p>
+    <p class={['outcome', { up }]} role="status">{say(up ? 'pair.up' : late ? 'pair.late' : 'pair.waiting', { name: pairedAs })}</p>
     <div class="buttons">
-      <button type="button" class="act" use:focus onclick={next}>{say('pair.next')}</button>
+      <button type="button" class="act" {@attach focus} onclick={next}>{say('pair.next')}</button>
       <button type="button" onclick={close}>{say('pair.done')}</button>
     </div>
   {:else}
     <form onsubmit={submit} aria-busy={busy}>
       <p class="notice"><strong>{say('pair.warning')}</strong> {say('pair.warning.why')}</p>
-      <label>{say('pair.code')}<input class="code figures" use:focus bind:this={codeInput} data-first required inputmode="numeric" autocomplete="off" maxlength="30" bind:value={code} /></label>
+      <label>{say('pair.code')}<input class="code figures" {@attach focus} bind:this={codeInput} data-first required inputmode="numeric" autocomplete="off" maxlength="30" bind:value={code} /></label>
       {#if chosen}
         <p class="chosen"><strong>{nameOf(chosen)}</strong> <button type="button" onclick={() => choose('')}>{say('pair.other')}</button></p>
       {:else if loaded}
@@ -121,7 +121,7 @@
       {:else if trouble}
         <button type="button" onclick={load}>{say('signin.retry')}</button>
       {/if}
-      {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
+      {#if trouble}<p class="notice" role="alert" {@attach reveal}>{trouble}</p>{/if}
       {#if chosen}<button class="act" disabled={busy}>{say('pair.do', { name: nameOf(chosen) })}</button>{/if}
     </form>
     <p class="quiet prepare">{say('pair.prepare')} <button type="button" onclick={download}>{say('pair.download')}</button></p>

@@ -80,11 +80,11 @@
       <p role="status">{say(`retire.done.${why}`, { name: box.name })}</p>
       <div class="buttons">
         {#if why !== 'former'}<button type="button" class="act" onclick={() => pair(why === 'reset' ? '' : (box?.place ?? ''))}>{say('pair.title')}</button>{/if}
-        <button type="button" use:focus onclick={close}>{say('pair.done')}</button>
+        <button type="button" {@attach focus} onclick={close}>{say('pair.done')}</button>
       </div>
     {:else if box.obstacle}
       <p class="notice" role="alert">{box.obstacle.text[chosen.language]}</p>
-      <button type="button" use:focus onclick={() => look(station.id)}>{say('retire.back')}</button>
+      <button type="button" {@attach focus} onclick={() => look(station.id)}>{say('retire.back')}</button>
     {:else}
       {#if why === 'dead' && box.alive}<p class="notice">{say('retire.alive')}</p>{/if}
       <p><strong>{say('retire.follows')}</strong></p>
@@ -98,7 +98,7 @@
         <button type="button" onclick={() => look(station.id)}>{say('retire.back')}</button>
       </div>
     {/if}
-    {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
+    {#if trouble}<p class="notice" role="alert" {@attach reveal}>{trouble}</p>{/if}
   </form>
 </Dialog>
 

@@ -25,7 +25,7 @@
   const caveat = $derived(caveatOf(s, now, cutOff));
 </script>
 
-<article aria-label={s.name} class:trouble={s.troubles.length}>
+<article aria-label={s.name} class={{ trouble: s.troubles.length }}>
   <header>
     <h2>{s.name}</h2>
     <span class="quiet">{s.township}</span>

@@ -14,7 +14,7 @@
 
 {#snippet list(title: Key, lines: Text[], notice: boolean)}
   {#if lines.length}
-    <section class:notice aria-label={say(title)}>
+    <section class={{ notice }} aria-label={say(title)}>
       <strong>{say(title)}</strong>
       <ul>
         {#each lines as line, k (k)}<li>{line[chosen.language]}</li>{/each}
@@ -25,7 +25,7 @@
 
 {@render list('areas.mistakes', preview.mistakes.map((m) => m.text), true)}
 {#if preview.fits}
-  {@const datum = preview.fits}
+  {const datum = $derived(preview.fits)}
   <button type="button" class="act" disabled={change.busy} onclick={() => change.choose({ datum })}>{say('areas.convert', { datum: say(`basemap.datum.${datum}`) })}</button>
 {/if}
 {@render list('areas.warnings', preview.warnings.map((w) => w.text), true)}

@@ -55,7 +55,7 @@
       <section class="card pane" aria-labelledby="release">
         <h2 id="release">{now.version ? say('upgrade.to', { version: now.version }) : say('upgrade.title')}</h2>
         {#if now.off}<p class="notice">{now.off[chosen.language]}</p>{/if}
-        <p role="status" class:halted={now.phase === 'halted'}>{now.summary[chosen.language]}</p>
+        <p role="status" class={{ halted: now.phase === 'halted' }}>{now.summary[chosen.language]}</p>
         {#if now.version && now.phase !== 'uploaded'}
           <label class="figures">
             {say('upgrade.kept', { n: now.kept, all: now.stations.length })}
@@ -66,7 +66,7 @@
         {/if}
         <div class="row">
           {#each offered as order (order)}
-            <button type="button" class:act={order === 'rest' && now.phase === 'held'} disabled={rollout.busy} onclick={() => press(order)}>
+            <button type="button" class={{ act: order === 'rest' && now.phase === 'held' }} disabled={rollout.busy} onclick={() => press(order)}>
               {say(order === 'resume' && now.phase === 'halted' ? 'upgrade.skip' : `upgrade.${order}`)}
             </button>
           {/each}

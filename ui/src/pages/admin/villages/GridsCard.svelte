@@ -61,7 +61,7 @@
 </script>
 
 {#snippet part(a: Branch)}
-  <button type="button" class:plain={a.kind === 'street'} disabled={busy || a.border} onclick={() => show(a)}>
+  <button type="button" class={{ plain: a.kind === 'street' }} disabled={busy || a.border} onclick={() => show(a)}>
     {a.name} <small class="quiet">{[...staff(a), ...(a.border ? [say('villages.border')] : [])].join(say('losses.comma'))}</small>
   </button>
 {/snippet}
@@ -70,8 +70,8 @@
   <h2>{say('villages.parts', { name: village.name })}</h2>
   <ul class="buttons">
     {#each [...grids, village] as around (around.id)}
-      {@const own = parts.filter((a) => a.id === around.id || (a.kind === 'street' && a.parent === around.id))}
-      <li class="buttons" class:line={own.some((a) => a.kind === 'street')}>{#each own as a (a.id)}{@render part(a)}{/each}</li>
+      {const own = $derived(parts.filter((a) => a.id === around.id || (a.kind === 'street' && a.parent === around.id)))}
+      <li class={['buttons', { line: own.some((a) => a.kind === 'street') }]}>{#each own as a (a.id)}{@render part(a)}{/each}</li>
     {/each}
   </ul>
   <div class="buttons new">
@@ -89,7 +89,7 @@
 </section>
 
 {#if open}
-  {@const { area, name, was, losses } = open}
+  {const { area, name, was, losses } = $derived(open)}
   <Dialog title={losses ? say('villages.ask.remove', { name: was }) : was} close={() => (open = undefined)}>
     {#if losses}<Losses {losses} />{:else}<label>{say('villages.name')}<input maxlength="30" bind:value={open.name} /></label>{/if}
     {#if said}<p class="notice" role="alert">{said}</p>{/if}

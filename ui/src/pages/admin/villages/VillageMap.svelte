@@ -27,7 +27,7 @@
   });
 </script>
 
-<div class:picking={tap}><CountyMap {county} incidents={[]} {overlay} {pin} tap={(p) => tap?.(p)} picking={Boolean(tap)} select={() => undefined} /></div>
+<div class={{ picking: tap }}><CountyMap {county} incidents={[]} {overlay} {pin} tap={(p) => tap?.(p)} picking={Boolean(tap)} select={() => undefined} /></div>
 
 <style>
   div {

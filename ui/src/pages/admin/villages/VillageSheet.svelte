@@ -124,7 +124,7 @@
   </div>
   {#if entry && !station}<p class="quiet">{say('villages.unlisted')}</p>{/if}
   <div class="fields">
-    <label>{say('villages.name')}<input use:focus bind:this={nameInput} maxlength="30" bind:value={() => form.name, (name) => edit({ name })} /></label>
+    <label>{say('villages.name')}<input {@attach focus} bind:this={nameInput} maxlength="30" bind:value={() => form.name, (name) => edit({ name })} /></label>
     <label>{say('villages.township')}<input list="townships" maxlength="30" bind:value={() => form.township, (township) => edit({ township })} /></label>
     <datalist id="townships">{#each townships as name (name)}<option value={name}></option>{/each}</datalist>
     <label>
@@ -138,7 +138,7 @@
   </div>
   <p class="quiet" id="place-hint">{say('villages.place.hint')}</p>
   <VillageMap {county} pin={tapped && form.place === written(tapped) && form.datum === 'wgs84' ? tapped : pin} tap={(at) => edit({ place: written((tapped = at)), datum: 'wgs84' })} />
-  {#if trouble}<p class="notice" role="alert" use:reveal>{trouble}</p>{/if}
+  {#if trouble}<p class="notice" role="alert" {@attach reveal}>{trouble}</p>{/if}
   <div class="buttons">
     <button class="act" disabled={busy}>{say('villages.save')}</button>
     <button type="button" onclick={() => leave()}>{say('villages.close')}</button>
@@ -150,7 +150,7 @@
 </form>
 
 {#if asking}
-  {@const { change, losses } = asking}
+  {const { change, losses } = $derived(asking)}
   <Dialog title={say(change.do === 'remove' ? 'villages.ask.remove' : 'villages.ask', { name: before.name })} close={() => (asking = undefined)}>
     <Losses {losses} />
     <div class="buttons">

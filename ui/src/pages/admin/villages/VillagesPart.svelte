@@ -82,7 +82,7 @@
       </ListImport>
     </div>
   {:else}
-    <div class="columns" class:open={chosenID === '' || chosen}>
+    <div class={['columns', { open: chosenID === '' || chosen }]}>
       <section class="list" aria-label={say('villages.title')}>
         <div class="buttons">
           <button type="button" class="act" onclick={() => choose('')}>{say('villages.add')}</button>
@@ -96,7 +96,7 @@
             {#each ['all', 'box', 'planned', 'unplaced'] as const as f (f)}<option value={f}>{say(`villages.show.${f}`)}</option>{/each}
           </select>
         </div>
-        <p role="status" class:notice={said} class:quiet={!said}>{said || say('villages.count', { n: villages.length, grids: villages.flatMap((e) => e.parts).filter((a) => a.kind === 'grid').length, boxes: boxes.size })}</p>
+        <p role="status" class={{ notice: said, quiet: !said }}>{said || say('villages.count', { n: villages.length, grids: villages.flatMap((e) => e.parts).filter((a) => a.kind === 'grid').length, boxes: boxes.size })}</p>
         {#if unplaced && only !== 'unplaced'}
           <p class="notice">{say('villages.unplaced.count', { n: unplaced })} <button type="button" onclick={() => (only = 'unplaced')}>{say('villages.unplaced.show')}</button></p>
         {/if}

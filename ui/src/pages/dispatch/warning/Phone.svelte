@@ -5,7 +5,7 @@
   const { number }: { number: string | undefined } = $props();
 </script>
 
-<span class="figures" class:quiet={!number}>{number ? number.replace(/^(1\d\d)(\d{4})(\d{4})$/, '$1 $2 $3') : say('roll.miss.no_number')}</span>
+<span class={['figures', { quiet: !number }]}>{number ? number.replace(/^(1\d\d)(\d{4})(\d{4})$/, '$1 $2 $3') : say('roll.miss.no_number')}</span>
 
 <style>
   span {

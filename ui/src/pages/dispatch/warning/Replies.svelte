@@ -11,7 +11,7 @@
 
 <ul aria-label={label}>
   {#each replies as { key, village, reply: r } (key)}
-    <li class:unread={!r.read}>
+    <li class={{ unread: !r.read }}>
       <div>
         <p><strong>{village.name}</strong> <small>{village.township}</small> {r.name} {#if r.phone}<Dial number={r.phone} label="desk.caller.call" />{/if}</p>
         <p class="words">
@@ -22,7 +22,7 @@
       {#if r.read}<small class="quiet">{say('roll.reply.was_read')}</small>
       {:else}<button type="button" aria-label="{say('roll.reply.read')} {village.name}" onclick={() => take(r, 'read')}>{say('roll.reply.read')}</button>{/if}
       {#if !r.awaited}
-        {@const does = say(r.incident ? 'roll.reply.open' : 'roll.reply.raise')}
+        {const does = $derived(say(r.incident ? 'roll.reply.open' : 'roll.reply.raise'))}
         <button type="button" aria-label="{does} {village.name}" onclick={() => take(r, 'raise')}>{does}</button>
       {/if}
     </li>

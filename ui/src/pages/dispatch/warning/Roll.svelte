@@ -137,7 +137,7 @@
   </div>
   <div class="right">
     <div class="count">
-      <h2 class:lacks={rows.some(isSilent)} aria-live="polite">{tallyWords(warning, '\n')}</h2>
+      <h2 class={{ lacks: rows.some(isSilent) }} aria-live="polite">{tallyWords(warning, '\n')}</h2>
       <p class="quiet">{notGreen(warning) ? say('roll.answered', { n: (warning.tally?.villages ?? 0) - notGreen(warning) }) : ''} <span role="status">{calledAgain}</span></p>
       <button type="button" class="plain" disabled={busy} onclick={() => attempt(save)}>{say('roll.save')}</button>
       {#if isOpen && (warning.may_change ?? !warnings.plain) && notGreen(warning)}<button type="button" disabled={busy} onclick={() => attempt(callAgain)}>{say('roll.call_again')}</button>{/if}
@@ -156,7 +156,7 @@
     {#if opened.replies}<Replies replies={repliesOf([opened])} label={say('roll.replies')} {take} />{/if}
   </VillageDialog>
 {:else if noting}
-  {@const { row, what, of } = noting}
+  {const { row, what, of } = $derived(noting)}
   <AskOnce
     title={say(`roll.ask.${what}`, { village: [row.village.township, row.village.name].filter(Boolean).join(' ') })}
     means={what === 'send' ? say('roll.ask.send.means') : `${readOut(of.terms)} ${say('roll.ask.answer.means')}`}

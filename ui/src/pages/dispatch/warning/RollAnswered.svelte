@@ -41,18 +41,18 @@
   <ul aria-label={label}>
     {#each rows as r (r.village.id)}
       <li>
-        <button type="button" class="plain row" class:counts onclick={() => open(r.village.id)}>
+        <button type="button" class={['plain row', { counts }]} onclick={() => open(r.village.id)}>
           <span><strong>{r.village.name}</strong> <small class="quiet">{r.village.township}</small></span>
           <span class="quiet about">
-            {#if r.numbers?.need_help && r.ring}{r.ring.name} <Phone number={r.ring.phone} />{:else}<span class:marked={r.answer?.way === 'desk'}>{happened(r)}</span>{/if}
+            {#if r.numbers?.need_help && r.ring}{r.ring.name} <Phone number={r.ring.phone} />{:else}<span class={{ marked: r.answer?.way === 'desk' }}>{happened(r)}</span>{/if}
             <small>
-              {#if r.numbers}<span class:marked={isOld(r.numbers.at)}>{say('roll.numbers.at', { time: minuteWords(r.numbers.at) })}</span>{/if}
+              {#if r.numbers}<span class={{ marked: isOld(r.numbers.at) }}>{say('roll.numbers.at', { time: minuteWords(r.numbers.at) })}</span>{/if}
               {#if r.numbers?.need_help && r.answer?.way === 'desk'}<span class="marked">{say('roll.by_hand')}</span>{/if}
               {#if r.box === 'cut_off'}<span class="marked">{say('roll.legend.cut_off')}</span>{/if}
             </small>
           </span>
           {#each counts ? columns : [] as c (c)}
-            <span class="figures" class:help={c === 'need_help' && r.numbers?.need_help}><span class="hidden">{say(`roll.numbers.${c}`)}</span> {r.numbers ? figure(r.numbers[c]) : '–'}</span>
+            <span class={['figures', { help: c === 'need_help' && r.numbers?.need_help }]}><span class="hidden">{say(`roll.numbers.${c}`)}</span> {r.numbers ? figure(r.numbers[c]) : '–'}</span>
           {/each}
         </button>
       </li>
@@ -66,11 +66,11 @@
       <h3>{say('roll.total')}</h3>
       <small class="quiet">
         {say('roll.total.villages', { n: total?.villages ?? 0, of: villages })}
-        {#if total}· <span class:marked={isOld(total.oldest)}>{say('roll.total.age', { oldest: minuteWords(total.oldest), newest: minuteWords(total.newest) })}</span>{/if}
+        {#if total}· <span class={{ marked: isOld(total.oldest) }}>{say('roll.total.age', { oldest: minuteWords(total.oldest), newest: minuteWords(total.newest) })}</span>{/if}
       </small>
     </div>
     {#each columns as c (c)}
-      <p class="figures"><small class="quiet">{say(`roll.numbers.${c}`)}</small> <strong class:help={c === 'need_help' && total?.need_help}>{total ? figure(total[c]) : '–'}</strong></p>
+      <p class="figures"><small class="quiet">{say(`roll.numbers.${c}`)}</small> <strong class={{ help: c === 'need_help' && total?.need_help }}>{total ? figure(total[c]) : '–'}</strong></p>
     {/each}
   </section>
 {/if}

@@ -12,7 +12,7 @@
   const rest = $derived(replies.filter((r) => !shown.includes(r)).reverse());
 </script>
 
-<section aria-label={say('roll.replies')} class:unread onpointermove={() => (held = shown.map((r) => r.key))} onpointerleave={() => (held = [])}>
+<section aria-label={say('roll.replies')} class={{ unread }} onpointermove={() => (held = shown.map((r) => r.key))} onpointerleave={() => (held = [])}>
   {#if shown.length}
     <h3>{unread ? say('roll.replies.unread', { n: unread }) : say('roll.replies.all_read')}</h3>
     <Replies replies={shown} label={say('roll.replies.new')} {take} />

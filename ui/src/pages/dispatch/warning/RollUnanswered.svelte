@@ -19,10 +19,10 @@
 {#snippet list(rows: WarningRow[], label: string)}
   <ul aria-label={label}>
     {#each rows as r (r.village.id)}
-      {@const next = nextByHand(r)}
+      {const next = $derived(nextByHand(r))}
       <li>
         <button type="button" class="plain village" onclick={() => open(r.village.id)}>
-          <span><strong class:silent={isSilent(r)}>{r.village.name}</strong> <small class="quiet">{r.village.township}</small></span>
+          <span><strong class={{ silent: isSilent(r) }}>{r.village.name}</strong> <small class="quiet">{r.village.township}</small></span>
           <span>
             {happened(r)}
             <small>

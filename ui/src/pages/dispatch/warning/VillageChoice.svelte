@@ -34,7 +34,7 @@
 </script>
 
 {#snippet tick(name: string, of: WarningVillage[])}
-  {@const [ids, n] = [of.map((v) => v.id), of.filter((v) => ticked.has(v.id)).length]}
+  {const [ids, n] = $derived([of.map((v) => v.id), of.filter((v) => ticked.has(v.id)).length])}
   <label class="choice">
     <input type="checkbox" indeterminate={n > 0 && n < ids.length} disabled={plain && ids.every((id) => warned.includes(id))} bind:checked={() => n === ids.length, (on) => set(ids, on)} />
     {name}
@@ -59,7 +59,7 @@
   {:else}
     <ul class="card">
       {#each byTownship(found) as t (t.name)}
-        {@const [name, isUnfolded] = [t.name || say('roll.form.no_township'), unfolded[t.name] ?? found.length <= few]}
+        {const [name, isUnfolded] = $derived([t.name || say('roll.form.no_township'), unfolded[t.name] ?? found.length <= few])}
         <li>
           <div class="line">
             <strong>{@render tick(name, t.villages)}</strong>

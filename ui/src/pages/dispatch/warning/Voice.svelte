@@ -16,11 +16,12 @@
   const said = (t: WarningTerms): string => JSON.stringify([t.hazard, t.level, t.issuer, t.advice, !t.move, !t.drill]);
   const ask = (more: Partial<WarningDraft>): Promise<WarningForecast> => client.post(`/v1/warnings/forecast${of ? `?warning=${of.id}` : ''}`, { ...body, ...more });
   const isNew = $derived(of && said(of.terms) !== said(terms));
-  let trouble = $state(spoken.wav && spoken.words !== said(terms) ? say('roll.voice.stale') : '');
+  const before = untrack(() => spoken);
+  let trouble = $state(before.wav && before.words !== said(terms) ? say('roll.voice.stale') : '');
   let saysKeys = $state(false);
   let doing = $state<ComponentProps<typeof VoiceInput>['doing']>('idle');
 
-  spoken = { wav: spoken.words === said(terms) ? spoken.wav : undefined, words: said(terms) };
+  spoken = { wav: before.words === said(terms) ? before.wav : undefined, words: said(terms) };
   // Other words keep no recording, so this asks whether the line lacks its phrases.
   ask({ terms: { ...terms, calls: true, issuer: '?' } }).then((f) => (saysKeys = Boolean(f.lacks)), () => undefined);
 

@@ -27,11 +27,11 @@
   {#if f.lacks}<p class="notice">{f.lacks[chosen.language]}</p>{/if}
   {#if f.voice_seconds}<p class="notice">{say('roll.forecast.voice', minutes(f.voice_seconds))}</p>{/if}
   {#each (['nobody', 'wordless'] as const).filter((left) => f[left]?.length) as left (left)}
-    {@const names = f[left]?.map((v) => v.name) ?? []}
+    {const names = $derived(f[left]?.map((v) => v.name) ?? [])}
     <details class="notice" open={left === 'nobody' || names.length <= 12}><summary><strong>{say(`roll.forecast.${left}`, { n: names.length })}</strong></summary> {list(names)}</details>
   {/each}
   {#each reasons as why (why)}
-    {@const missed = f.unreached?.filter((m) => m.why === why) ?? []}
+    {const missed = $derived(f.unreached?.filter((m) => m.why === why) ?? [])}
     {#if missed.length}
       <details class="notice" open={missed.length <= 12}>
         <summary><strong>{say(`roll.forecast.miss.${why}`, { n: missed.length, lack })}</strong></summary>

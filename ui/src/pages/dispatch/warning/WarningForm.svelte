@@ -123,13 +123,13 @@
   {#if overtaken}<p class="notice" role="alert">{say('roll.form.overtaken', { title: warningTitle(overtaken.terms), advice: overtaken.terms.advice })}</p>{/if}
   {#if instead && of && !review}<p class="notice" role="status">{say('roll.form.instead', { title: warningTitle(of.terms), advice: adviceWords(of.terms) })}</p>{/if}
   {#if review}
-    {@const { body } = review}
-    {@const { terms } = body}
+    {const { body } = $derived(review)}
+    {const { terms } = $derived(body)}
     <div class="columns review" tabindex="-1" bind:this={summary}>
       <div>
         {#if body.remove?.length}<p class="notice"><strong>{say('roll.form.removed', { n: body.remove.length })}</strong> {namesOf(body.remove)}</p>{/if}
         {#each warnings.list as w (w.id)}
-          {@const shared = review.forecast.like?.[w.id]?.filter((id) => ticked.has(id)) ?? []}
+          {const shared = $derived(review.forecast.like?.[w.id]?.filter((id) => ticked.has(id)) ?? [])}
           {#if shared.length}
             <div class="notice">
               <p><strong>{say('roll.form.like', { title: warningTitle(w.terms), issuer: w.terms.issuer, advice: adviceWords(w.terms) })}</strong></p>

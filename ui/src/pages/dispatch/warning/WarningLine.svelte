@@ -11,7 +11,7 @@
   const lacks = $derived(w.conflict !== undefined || w.unread !== undefined || (w.state === 'open' && notGreen(w) > 0));
 </script>
 
-<button type="button" class:lacks class:red={w.terms.level === 'red'} onclick={() => show(w)}>
+<button type="button" class={{ lacks, red: w.terms.level === 'red' }} onclick={() => show(w)}>
   {#if w.terms.drill}<DrillMark />{/if}
   <strong>{warningTitle(w.terms)}</strong>
   <span>{(w.conflict ?? w.unread) && w.state !== 'open' ? overWords(w) : tallyWords(w)}</span>
