@@ -28,7 +28,7 @@ func (m *mesh) endAccess(who alerts.PersonID) {
 
 // changePeopleAfterBackups makes two backups, and returns how to restore the newest or the older one.
 func (m *mesh) changePeopleAfterBackups(older bool) Restore {
-	m.change(post, "xinzhuang", api.PersonChange{ID: "p-erased", Name: text(erasedName), Grants: roles(alerts.Volunteer)})
+	m.change(post, "xinzhuang", api.PersonChange{ID: "p-erased", Name: new(erasedName), Grants: roles(alerts.Volunteer)})
 	m.endAccess("vol-lin")
 	r := m.setUpBackups(post)
 	if list, _ := ListBackups(r.From); older {
@@ -40,7 +40,7 @@ func (m *mesh) changePeopleAfterBackups(older bool) Restore {
 		m.t.Fatal(err)
 	}
 	m.change(post, "xinzhuang", api.PersonChange{ID: "p-erased", Remove: true, ForGood: true})
-	m.change(post, "zhangyong", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+	m.change(post, "zhangyong", api.PersonChange{ID: "p-new", Name: new("韩梅"), Grants: roles(alerts.Volunteer)})
 	m.endAccess("disp-li")
 	time.Sleep(15 * time.Second)
 	return r
@@ -88,7 +88,7 @@ func TestErasedNamesAndEndedAccessHoldThroughARestore(t *testing.T) {
 					m.stop(post)
 					m.start(post)
 					m.peopleAreTheLatest()
-					m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: text("13800000002")})
+					m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: new("13800000002")})
 					time.Sleep(15 * time.Second)
 					m.stop(post)
 				}

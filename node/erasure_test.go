@@ -205,7 +205,7 @@ func TestErasingAnIncidentErasesTheReportsMergedIntoIt(t *testing.T) {
 func TestAnErasedNameLeavesTheRegistersFilesAtOnce(t *testing.T) {
 	inSmallCounty(t, threeVoters, func(m *mesh) {
 		const name = "龘小梅"
-		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text(name), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: new(name), Grants: roles(alerts.Volunteer)})
 		m.keptBy(name, post, xinzhuang, caojiawu)
 		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Remove: true})
 		m.keptBy(name)

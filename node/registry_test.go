@@ -43,8 +43,6 @@ func (m *mesh) everywhere(what string, who alerts.PersonID, ok func(p alerts.Per
 	})
 }
 
-func text(s string) *string { return &s }
-
 func roles(list ...alerts.Role) *[]alerts.Grant {
 	var out []alerts.Grant
 	for _, r := range list {
@@ -55,7 +53,7 @@ func roles(list ...alerts.Role) *[]alerts.Grant {
 
 func TestOneChangedPersonIsKnownEverywhere(t *testing.T) {
 	inCounty(t, LinksMixed, func(m *mesh) {
-		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: new("韩梅"), Phone: new("13800000001"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("the newcomer is known", "p-new", func(p alerts.Person, known bool) bool {
 			return known && p.Has(alerts.Volunteer) && p.Home == "xinzhuang"
 		})
@@ -83,7 +81,7 @@ func TestOneChangedPersonIsKnownEverywhere(t *testing.T) {
 
 func TestARevocationCountsAtOnce(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: text("13800000002")})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: new("13800000002")})
 		// No leader is reachable: the revocation counts all the same.
 		for _, s := range []string{xinzhuang, caojiawu} {
 			m.stop(s)
@@ -103,7 +101,7 @@ func TestARevocationCountsAtOnce(t *testing.T) {
 			m.start(s)
 		}
 		// A change of another person in the same register does not lift the revocation; a new role does.
-		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: text("13800000003")})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-lin", Phone: new("13800000003")})
 		m.eventually(30*time.Second, "the change is on the record", m.agreed)
 		m.everywhere("he still has none", "vol-gao", func(p alerts.Person, _ bool) bool { return len(p.Roles) == 0 })
 		m.change(post, "xinzhuang", api.PersonChange{ID: "vol-gao", Grants: roles(alerts.Informant)})
@@ -146,7 +144,7 @@ func TestOnlyPostsChangePeople(t *testing.T) {
 func TestARevocationCountsWhileARegisterIsFetched(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
 		m.stop(works)
-		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: new("韩梅"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("the newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
 		documents, err := filepath.Glob(filepath.Join(m.configs[zhangyong].Dir, "people", "*"))
 		if err != nil || len(documents) == 0 {
@@ -179,7 +177,7 @@ func TestARevocationCountsWhileARegisterIsFetched(t *testing.T) {
 // All stations but the newcomer's own, the leader among them, start with a disk that does not give her register.
 func TestAMissingRegisterSilencesNoAlarm(t *testing.T) {
 	inCounty(t, LinksLAN, func(m *mesh) {
-		m.change(post, "zhangyong", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "zhangyong", api.PersonChange{ID: "p-new", Name: new("韩梅"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("the newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
 		others := []string{post, xinzhuang, caojiawu, works}
 		m.stop(zhangyong) // so that it does not become the leader

@@ -17,7 +17,7 @@ import (
 // employ adds a person and waits until every station knows him.
 func (m *mesh) employ(id alerts.PersonID, home alerts.StationID, grants ...alerts.Grant) {
 	m.t.Helper()
-	m.change(post, home, api.PersonChange{ID: id, Name: text("离某"), Grants: &grants})
+	m.change(post, home, api.PersonChange{ID: id, Name: new("离某"), Grants: &grants})
 	m.everywhere("he is known", id, func(p alerts.Person, _ bool) bool { return len(p.Roles) > 0 })
 }
 

@@ -26,7 +26,7 @@ func TestACountyIsRestoredFromASnapshot(t *testing.T) {
 			id, _, _ := m.raise(zhangyong, map[string]any{"category": "abduction", "place": map[string]any{"grid": "zhangyong"}})
 			ids = append(ids, id)
 		}
-		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: text("韩梅"), Grants: roles(alerts.Volunteer)})
+		m.change(post, "xinzhuang", api.PersonChange{ID: "p-new", Name: new("韩梅"), Grants: roles(alerts.Volunteer)})
 		m.everywhere("a newcomer is known", "p-new", func(_ alerts.Person, known bool) bool { return known })
 		m.eventually(20*time.Second, "recorded everywhere", m.agreed)
 		m.net.Isolate(works)

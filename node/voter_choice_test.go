@@ -50,7 +50,7 @@ func (m *mesh) warnsOfVoters(at string, words ...string) {
 }
 
 func newcomer() api.PersonChange {
-	return api.PersonChange{ID: "p-new", Name: text("韩梅"), Phone: text("13800000001"), Grants: roles(alerts.Volunteer)}
+	return api.PersonChange{ID: "p-new", Name: new("韩梅"), Phone: new("13800000001"), Grants: roles(alerts.Volunteer)}
 }
 
 // Two boxes that ran for 15 s on a bench became voters, and switching them off for shipping stopped the record.

@@ -66,8 +66,7 @@ func (f *fold) loadFor(events []alerts.Event) loadedEntries {
 	f.mu.RLock()
 	s := f.state.LoadWith(loadedEntries(nil).load)
 	for _, e := range events {
-		var m missingEntries
-		if errors.As(alerts.Try(func() { s.Incident(e.Incident) }), &m) {
+		if m, ok := errors.AsType[missingEntries](alerts.Try(func() { s.Incident(e.Incident) })); ok {
 			missing[e.Incident] = m.at
 		}
 	}

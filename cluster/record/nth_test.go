@@ -95,8 +95,7 @@ func nthRun(t *testing.T, events string, plan func(faultfs.Op) faultfs.Fault, te
 }
 
 func stderr(err error) []byte {
-	var exit *exec.ExitError
-	if errors.As(err, &exit) {
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 		return exit.Stderr[:min(len(exit.Stderr), 2000)]
 	}
 	return nil
