@@ -115,7 +115,7 @@ check: ui ## what a contributor runs before a commit: format, vet, staticcheck, 
 # Two builds of one commit give the same bytes. A release is made with its own VERSION=1.2.3; between releases the commit's time is the last digit.
 # Package and program report the same one.
 VERSION  = 0.0.$(shell git log -1 --format=%ct)
-NFPM     = github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.49.2
+NFPM     = github.com/goreleaser/nfpm/v2/cmd/nfpm@v2.48.0
 PACKAGES = bin/packages
 ARCHS    = amd64 arm64
 package: ui ## .deb and .tar.gz for amd64 and arm64, and the kiosk's .deb, into bin/packages
