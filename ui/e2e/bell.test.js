@@ -167,7 +167,14 @@ test('off duty she is told that the telephone still rings, rests with one touch,
   await xu.getByLabel('每天免打扰').check();
   await xu.getByLabel('从', { exact: true }).fill(inHours(-1));
   await xu.getByLabel('到', { exact: true }).fill(end);
-  await press(xu, '保存');
+  // Neither day is today: the tests below ring her.
+  const [dayOff, slip] = [3, 4].map((n) => (new Date().getUTCDay() + n) % 7);
+  const weekday = (day) => xu.getByLabel(`周${'日一二三四五六'[day]}`);
+  await weekday(slip).check();
+  await weekday(dayOff).check();
+  await weekday(slip).uncheck();
+  const [saved] = await Promise.all([xu.waitForRequest((r) => r.postData()?.includes('days_off')), press(xu, '保存')]);
+  assert.match(saved.postData(), new RegExp(`"days_off":\\[${dayOff}\\]`));
   await xu.getByText('已保存').waitFor();
   await look(xu, 'rest');
   await xu.reload();

@@ -51,6 +51,12 @@ async function raiseAt(station, category) {
 test('a dispatcher takes over a desk in one step, and the input stays', { timeout: 300_000 }, async () => {
   const li = await invite(admin, { name: '李静', station: '韩村镇派出所', role: '调度员' });
   const zhao = await invite(admin, { name: '赵海', station: '韩村镇派出所', role: '调度员' });
+  const skill = (name) => admin.getByRole('group', { name: '技能' }).getByLabel(name);
+  for (const name of ['灭火', '搜救犬', '急救']) await skill(name).check();
+  await skill('搜救犬').uncheck();
+  const [saved] = await Promise.all([admin.waitForResponse((r) => r.request().postData()?.includes('skills')), admin.getByRole('button', { name: '保存修改' }).click()]);
+  assert.deepEqual([saved.ok(), saved.request().postDataJSON().skills.toSorted()], [true, ['firefighting', 'first_aid']]);
+
   // A phone is offered enrolment as a phone first.
   const other = await at(mobile, zhao.link);
   await other.getByRole('button', { name: /^改为设置密码/ }).click();

@@ -198,6 +198,8 @@ test('the township checks the quarrels at once, and nobody is called', { timeout
   await press(desk, '等核查 3');
   await press(desk, '一起核查');
   const checks = desk.getByRole('dialog');
+  await checks.getByRole('checkbox').last().check();
+  await button(checks, '核查通过 1 件').waitFor();
   await press(checks, '全选');
   await button(checks, '核查通过 3 件').waitFor();
   await atKiosk(`/v1/incidents/${unhappy}/events`, { kind: 'rated', party: 'reporter', satisfaction: 'unsatisfied', words: '地还没退' }, kiosk);
