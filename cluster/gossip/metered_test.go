@@ -1,11 +1,14 @@
 package gossip_test
 
 import (
+	"context"
 	"fmt"
+	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
 	"hivemesh/cluster/trust"
 )
@@ -45,6 +48,39 @@ func TestListsAreExchangedOnlyWhenNewsWasMissed(t *testing.T) {
 			})
 		})
 	}
+}
+
+// Without packets, news travels only in lists, which are exchanged in about every eighth round of rejoin. A station that counts
+// rounds to choose among four peers keeps choosing the same one, and the pool falls into groups that share no news.
+func TestListsAreExchangedWithEveryPeerInTurn(t *testing.T) {
+	if testing.Short() {
+		t.Skip("in the long tier")
+	}
+	synctest.Test(t, func(t *testing.T) {
+		m := newMesh(t)
+		defer time.Sleep(3 * time.Minute)
+		defer m.stopAll()
+		var called sync.Map // keys: caller and callee
+		m.noUDP = true
+		m.county(5, func(c *gossip.Config) {
+			reached(gossip.ReachDirect, true)(c)
+			c.SyncRevocations = func(_ context.Context, addr string) error {
+				to, _ := trust.SplitAddr(addr)
+				called.Store([2]alerts.StationID{c.Self, to}, true)
+				return nil
+			}
+		})
+		time.Sleep(2 * time.Minute)
+		called.Clear()
+		time.Sleep(6 * time.Minute) // four exchanges, at most 87 s apart
+		for from := range m.on {
+			for to := range m.on {
+				if _, ok := called.Load([2]alerts.StationID{from, to}); !ok && from != to {
+					t.Errorf("%s has not called %s", from, to)
+				}
+			}
+		}
+	})
 }
 
 // The county's first station has no seed. Restarted without its file of peers, before anybody has missed it, it knows no address

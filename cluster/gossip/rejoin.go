@@ -40,15 +40,24 @@ const (
 // rejoin joins the pool, then keeps trying missing peers and saving the known ones.
 func (g *Gossip) rejoin() {
 	g.joinFirst()
-	// In turn, not at random, which could miss the one that matters for long.
-	for turn := rand.N(smallPool); g.sleep(g.pause()); turn++ {
+	compare, try := g.inTurn(), g.inTurn()
+	for g.sleep(g.pause()) {
 		if err := g.members.save(g.peersFile, saveMovesEvery); err != nil {
 			g.log.Warn("could not save the known peers", zap.Error(err))
 		}
-		for _, addrs := range [][]string{g.peersToCompare(), g.missingPeers()} {
-			if len(addrs) > 0 {
-				g.start(addrs[turn%len(addrs)])
-			}
+		compare(g.peersToCompare())
+		try(g.missingPeers())
+	}
+}
+
+// inTurn returns a function that joins one of the given peers, each time the next: a random choice could miss the one that
+// matters for long. An empty list takes no turn, or a list that is due at fixed times would keep returning to the same peer.
+func (g *Gossip) inTurn() func(addrs []string) {
+	turn := rand.N(smallPool)
+	return func(addrs []string) {
+		if len(addrs) > 0 {
+			g.start(addrs[turn%len(addrs)])
+			turn++
 		}
 	}
 }
