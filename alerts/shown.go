@@ -117,6 +117,9 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		if r.sent(who, i) || r.asks(who, i) || len(own) > 0 && r.tellsDepartment(i) {
 			s.Mine.Note, s.ShownCourse = i.Raised.Note, r.course(i, true).forHandler()
 		}
+		if a := i.lastAssignment(who.Person); a != nil && r.sent(who, i) {
+			s.Mine.Instructions = a.Words
+		}
 		if len(own) > 0 && r.tellsDepartment(i) {
 			s.Photos, _ = i.mediaBy(i.RaisedBy)
 		}

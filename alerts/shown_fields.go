@@ -149,6 +149,8 @@ type ShownMine struct {
 
 	Note string `json:"note,omitempty" doc:"the report, for whoever wrote it and for handlers of everyday incidents"`
 
+	Instructions string `json:"instructions,omitempty" doc:"the words of the viewer's latest assignment, if the viewer may read the report"`
+
 	RatedBefore Satisfaction `json:"rated_before,omitempty" doc:"the verdict that the reporter took back: a new one cannot be higher"`
 
 	PassedOver []Role `json:"passed_over,omitempty" doc:"the roles in which turns do not ask the viewer, since the grid or village is not his own"`

@@ -82,6 +82,31 @@ func TestWhoRedoesAMatterReadsWhyAndNoComplaint(t *testing.T) {
 	reads(&ShownRedo{After: KindJudged})
 }
 
+func TestWhoIsSentReadsHerOwnInstructions(t *testing.T) {
+	s := newConversationStory(t)
+	reads := func(want string) {
+		t.Helper()
+		if got := s.sees(gridWorker, true).Mine.Instructions; got != want {
+			t.Errorf("she reads %q, want %q", got, want)
+		}
+	}
+	s.tell(Accepted, "post", "li", &Assigned{Person: "officer", Words: "他家有案底"})
+	reads("")
+	s.tell(Accepted, "post", "li", &Assigned{Person: gridWorker.Person, Words: "带上卷尺"})
+	reads("带上卷尺")
+	s.tell(Accepted, "post", "li", &Resolved{Code: "agreed", Words: "说好了"})
+	s.tell(Accepted, "post", "zhao", &Verified{Words: "还在漏"})
+	reads("")
+	s.tell(Accepted, "post", "li", &Assigned{Person: gridWorker.Person, Words: "看看水管"})
+	reads("看看水管")
+
+	// Whoever is called to an alarm sees the clue card only, and the words may name its victim.
+	s = newStory(t)
+	s.raise("abduction")
+	s.tell(Accepted, "post", "li", &Assigned{Person: gridWorker.Person, Words: "她叫小芳"})
+	reads("")
+}
+
 func TestADeliveryNeedsNoCheckUnlessSomebodyIsDissatisfied(t *testing.T) {
 	desk := Subject{Person: "zhao", Roles: []Role{Dispatcher}, Kind: PolicePost}
 	delivered := func(by PersonID) *story {

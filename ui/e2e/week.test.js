@@ -238,3 +238,40 @@ test('The month: her ledger, and the township’s report', long, async () => {
     assert.match(file.suggestedFilename(), /^联合镇 \d{4}-\d\d 月报\.xlsx$/);
   });
 });
+
+test('A week later: a verdict reopens a matter, and the desk has to say why when it sends her', long, async () => {
+  const ren = await town.resident('dongcun');
+  await choose(ren, 'public_facility');
+  await ren.getByLabel(/^情况/).fill('井盖碎了');
+  await press(ren, '道路、井盖', '东街', '确认上报');
+  await back(ma);
+  await asked(ma, /井盖碎了/).click();
+  await press(ma, '我来办', '结束');
+  await ma.getByRole('dialog').getByRole('textbox').fill('盖了块板');
+  await press(ma, /^已修复/);
+  await press(ren, '不满意');
+  await ren.getByText(/重办/).waitFor();
+  await back(ma);
+
+  await press(desk, '等核查 1');
+  await select(desk, /井盖碎了/);
+  await decide(desk, '核查');
+  await press(desk.getByRole('dialog'), /^确/);
+  await matter(ma, /井盖碎了.*要重办/).waitFor();
+  await decide(desk, '派警');
+  const whom = desk.getByRole('dialog', { name: /^派谁去/ });
+  await whom.getByRole('checkbox', { name: /马兰/ }).check();
+  assert.equal(await button(detail(desk), /^派网格员/).count(), 0, 'one touch would send her without a reason');
+  await press(whom, '派 马兰');
+  await shot(desk, 'redo-why');
+  await whom.getByLabel(/^哪里没办好/).fill('木板不行，要换井盖');
+  await press(whom, '派 马兰');
+
+  const order = ma.getByRole('alertdialog');
+  await order.getByText('木板不行，要换井盖').waitFor();
+  await look(ma, 'redo-order');
+  await press(order, '我去');
+  await ma.reload();
+  await ma.getByRole('main').getByText('调度交代： 木板不行，要换井盖').waitFor();
+  await look(ma, 'redo-instructions');
+});

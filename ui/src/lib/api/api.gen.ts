@@ -2516,6 +2516,10 @@ export interface ShownMine {
   due?: string;
   helps?: ShownSupport;
   /**
+   * the words of the viewer's latest assignment, if the viewer may read the report
+   */
+  instructions?: string;
+  /**
    * the incident it was merged into
    */
   merged_into?: string;

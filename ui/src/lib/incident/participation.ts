@@ -1,4 +1,5 @@
 import type { Referral, Shown, Step } from '../api/api';
+import { lastOf } from '../browser/last';
 import { isClosed } from './closed';
 
 /** One person's participation in an incident. */
@@ -22,6 +23,9 @@ export function participationOf(i: Shown, person: string | undefined): Participa
   if (order) return { assigned, order };
   return step ? { step, assigned } : { assigned };
 }
+
+/** What the dispatcher said with the person's latest assignment, as far as the person may read it. */
+export const instructionsOf = (i: Shown, person: string | undefined): string | undefined => i.mine?.instructions ?? lastOf(i.assigned?.filter((a) => a.person === person))?.words;
 
 /** Whether only the schedule of rounds assigned the person: that is the day's work, and no order. */
 export function isRoutine(i: Shown, person: string | undefined): boolean {

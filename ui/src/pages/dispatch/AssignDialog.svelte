@@ -9,6 +9,7 @@
   import { needWords } from './runcard';
   import HowFar from './HowFar.svelte';
   import { isMeant } from './commands';
+  import { owesReason } from './settling';
   import { titleWords } from './titles';
 
   // Chooses whom to send, best candidates first as the station ranks them. Enter sends the ticked people, or else the best
@@ -75,7 +76,7 @@
       {/each}
       {#if !candidates}<p class="quiet">{askingWords(desk)}</p>{:else if !found.length}<p class="quiet">{say('signin.none')}</p>{/if}
     </div>
-    <label>{say('dispatch.assign.words')}<input bind:value={form.words} maxlength="500" autocomplete="off" /></label>
+    <label>{say(owesReason(i) ? 'redo.why' : 'dispatch.assign.words')}<input bind:value={form.words} required={owesReason(i)} maxlength="500" autocomplete="off" /></label>
     <button type="submit" class="act" disabled={!going.length}>
       {going.length ? say('desk.send.whom', { who: going.map((p) => p.name).join('、') }) : say(candidates ? 'desk.send.pick' : 'command.send')}
     </button>

@@ -10,6 +10,7 @@
   import { askingWords } from './candidates.svelte';
   import { keyOf } from './commands';
   import { outOfReachWords } from './runcard';
+  import { owesReason } from './settling';
   import type { Shortfall } from './shortfall';
 
   // The ordinary next step of an incident that nobody has in hand: take it, then send somebody.
@@ -30,6 +31,7 @@
   /** Nobody knows what a missed call is about before the desk has rung back. */
   const ringFirst = $derived(i.status === 'reported' && isMissedCall(i.raised_by));
   const proposes = $derived(!aside && !ringFirst && may(i, 'assigned') && (shortfall.heads > 0 || shortfall.needs.length > 0));
+  const byOneTouch = $derived(proposes && !owesReason(i) ? ready : []);
   const title = $derived.by(() => {
     if (i.short) return say(i.coming < i.wanted ? 'escalation.short' : 'kind.escalated.police');
     if (ringFirst) return say('desk.next.ring');
@@ -48,10 +50,10 @@
   {#snippet buttons()}
     {#if takes}<button type="button" class={{ act: !aside }} onclick={() => act('take')}>{say('dispatch.register')} <kbd>{keyOf('take')}</kbd></button>{/if}
     {#if may(i, 'assigned')}
-      <SendButton ready={proposes ? ready : []} next={!takes} {send}>
+      <SendButton ready={byOneTouch} next={!takes} {send}>
         <button type="button" class={{ act: !takes && (proposes || shortfall.mediator) }} onclick={() => act('assign')}>{say('dispatch.assign')} <kbd>{keyOf('send')}</kbd></button>
       </SendButton>
-      {#if proposes && ready.length}<button type="button" class="plain" onclick={() => act('assign')}>{say('desk.send.more')}</button>{/if}
+      {#if byOneTouch.length}<button type="button" class="plain" onclick={() => act('assign')}>{say('desk.send.more')}</button>{/if}
     {/if}
   {/snippet}
 </StepCard>

@@ -74,3 +74,9 @@ export function whyCameUp(i: Shown): string | undefined {
   const reason = last?.kind === 'referred' || (last?.kind === 'level_changed' && last.by) ? undefined : last?.body?.['reason'];
   return typeof reason === 'string' ? reason : undefined;
 }
+
+/** A small matter is to be done again, and nothing says why: handlers never read a verdict. The desk says it when it sends somebody. */
+export function owesReason(i: Shown): boolean {
+  const urgent = i.waves.length > 0 || Boolean(i.support?.length);
+  return i.redo !== undefined && !i.redo.words && !urgent;
+}

@@ -4,7 +4,7 @@
   import { isSmallOrder } from '../../lib/desk/deferral';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { isFromDevice } from '../../lib/incident/devices';
-  import { lastOf } from '../../lib/browser/last';
+  import { instructionsOf } from '../../lib/incident/participation';
   import { additionsOf } from '../../lib/talk/news';
   import { otherOfPress, pressOf, saidDanger } from '../../lib/talk/redbutton';
   import CountyMap from '../../map/CountyMap.svelte';
@@ -60,9 +60,7 @@
   /** The words of a sealed report wait until it is opened, which is recorded. */
   const sealed = $derived(Boolean(i?.sealed || category?.sealed));
   /** What was reported, and what the dispatcher said with the order, as far as the person may read them. */
-  const told = $derived(
-    [!sealed && (i?.mine?.note ?? i?.note), ringing.order ? lastOf(i?.assigned?.filter((a) => a.person === desk.session.person?.id))?.words : undefined].filter((t) => typeof t === 'string'),
-  );
+  const told = $derived(i ? [!sealed && (i.mine?.note ?? i.note), Boolean(ringing.order) && instructionsOf(i, desk.session.person?.id)].filter((t) => typeof t === 'string') : []);
   const twin = $derived(i && desk.county.incidents.get(otherOfPress(i, desk.county.incidents.values()) ?? ''));
   const same = $derived(i && twin && say(pressOf(i) ? 'press.link.first' : 'press.link.second', { what: categoryWords(desk.county.category(twin.category), twin.category) }));
   const before = $derived(calls.length === 1 ? underWay(desk, f.incident).find((o) => o.id !== twin?.id) : undefined);

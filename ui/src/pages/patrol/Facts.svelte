@@ -3,7 +3,7 @@
   import { whereWords } from '../../lib/desk/where';
   import { isGood } from '../../lib/geo/fix';
   import { isClosed } from '../../lib/incident/closed';
-  import { isRoutine, isUnderWay } from '../../lib/incident/participation';
+  import { instructionsOf, isRoutine, isUnderWay } from '../../lib/incident/participation';
   import { clock } from '../../lib/time/clock.svelte';
   import Cautions from '../../parts/Cautions.svelte';
   import DeviceMark from '../../parts/DeviceMark.svelte';
@@ -30,6 +30,7 @@
   const { desk, incident: i, me, category } = $derived(task);
   const into = $derived(desk.county.incidents.get(i.merged_into ?? i.mine?.merged_into ?? ''));
   const note = $derived(i.note ?? (i.mine?.raised ? i.mine.note : undefined));
+  const instructions = $derived(task.over ? undefined : instructionsOf(i, me));
   const lost = $derived(!task.matter && isUnderWay([i], me) && !isGood(desk.own.fix, clock.now));
   /** Whoever is sent on a round or a visit can look after other things on the way. */
   const visits = $derived(task.works && task.part.assigned && (isRoutine(i, me) || ['visit', 'inspection'].includes(i.category)));
@@ -39,6 +40,7 @@
 {#if !urgentOnly}
   <SupportCalls {desk} incident={i} />
   {#if task.redo && !i.claimed}<p class="notice" role="status">{say(`redo.${task.redo}`)}{#if i.redo}<br />{say(`redo.${i.redo.after}`)} <strong><Written text={i.redo.words} /></strong>{/if}</p>{/if}
+  {#if instructions}<p class="note"><span class="quiet">{say('phone.instructions')}</span> <strong><Written text={instructions} /></strong></p>{/if}
   {#if task.over}
     <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
     {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}

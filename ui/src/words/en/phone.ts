@@ -69,6 +69,7 @@ export const enPhone: Record<keyof typeof zhPhone, string> = {
   'phone.now.released': 'You are done here. Thank you',
   'phone.now.declined': 'You said that you cannot come',
   'phone.sent': 'You are sent there',
+  'phone.instructions': 'The desk says:',
   'phone.given': 'This is given to you; it is not urgent',
   'phone.same': 'This is the same call. {link}',
   'phone.underway': 'You have not finished another: {what} ({where})',

@@ -68,6 +68,7 @@ export const zhPhone = {
   'phone.now.released': '您这边办完了，谢谢',
   'phone.now.declined': '您说了去不了',
   'phone.sent': '派您去',
+  'phone.instructions': '调度交代：',
   'phone.given': '这件事交给您办，不是急事',
   'phone.same': '是同一次求助。{link}',
   'phone.underway': '您还有一件没办完：{what}（{where}）',
