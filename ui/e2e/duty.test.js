@@ -125,7 +125,7 @@ test('a drill is marked everywhere, and places without coverage are listed', { t
   await form.getByLabel(/^类别/).selectOption({ label: '被人带走了' });
   await sayWhere(form, '辛屯村');
   await form.getByLabel('这是演练').check();
-  await form.getByRole('button', { name: '提交' }).click();
+  await form.getByRole('button', { name: '提交演练' }).click();
   const row = li.getByRole('region', { name: '警情队列' }).getByRole('button', { name: /演练.*被人带走了/ });
   await row.click();
   await li.getByRole('region', { name: '警情详情' }).getByRole('heading', { name: /^演练/ }).waitFor();

@@ -258,6 +258,7 @@ test('A week later: a verdict reopens a matter, and the desk has to say why when
   await decide(desk, '核查');
   await press(desk.getByRole('dialog'), /^确/);
   await matter(ma, /井盖碎了.*要重办/).waitFor();
+  await desk.getByText('没有要您处理的事').waitFor(); // others are open
   await decide(desk, '派警');
   const whom = desk.getByRole('dialog', { name: /^派谁去/ });
   await whom.getByRole('checkbox', { name: /马兰/ }).check();

@@ -124,7 +124,7 @@
     </div>
     {#if raisedAs?.alarm && !over && pointOf(draft.place)}<Forecast {desk} query={`category=${raisedAs.id}&lon=${draft.place.lon}&lat=${draft.place.lat}`} rings={raisedAs.rings.slice(0, 1)} />{/if}
     <div class="foot">
-      <button type="submit" class="act">{say('dispatch.new.send')}</button>
+      <button type="submit" class="act">{say(draft.drill ? 'dispatch.new.send.drill' : 'dispatch.new.send')}</button>
       <button type="button" class="plain" onclick={() => typed.clear()}>{say('dispatch.new.clear')}</button>
     </div>
   </form>

@@ -129,7 +129,7 @@
     void desk.county.loadWaiting(desk.client).catch(() => undefined); // more may wait than one answer holds
   }
 
-  const none = $derived(typed.trim() ? 'desk.queue.none' : rows.folded.length ? 'desk.queue.calm' : 'dispatch.queue.empty');
+  const none = $derived(typed.trim() ? 'desk.queue.none' : rows.folded.length || list !== 'open' ? 'desk.queue.calm' : 'dispatch.queue.empty');
 </script>
 
 {#snippet row(id: string)}

@@ -35,6 +35,7 @@ export const dispatch = {
   'dispatch.new.note': 'What happened',
   'dispatch.new.drill': 'This is a drill',
   'dispatch.new.send': 'Open the incident',
+  'dispatch.new.send.drill': 'Start the drill',
   'dispatch.source': 'Source',
   'dispatch.outside': 'Outside number',
   'dispatch.station': 'Station',

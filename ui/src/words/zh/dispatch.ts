@@ -36,6 +36,7 @@ export const dispatch = {
   'dispatch.new.note': '情况',
   'dispatch.new.drill': '这是演练',
   'dispatch.new.send': '提交',
+  'dispatch.new.send.drill': '提交演练',
   'dispatch.source': '来源',
   'dispatch.outside': '外部编号',
   'dispatch.station': '站点',
