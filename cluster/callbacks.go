@@ -97,9 +97,16 @@ func (c *Peer) onPendingChange(e alerts.Event, ch pending.Change) {
 		delete(c.replication.far, e.ID)
 		c.replication.mu.Unlock()
 	}
-	if added || c.followedRecord(e.Cell) == nil || c.IsRevoked(e.Station) { // a removed event of a followed cell is in the record, which onRecorded has reported
+	if added || !c.leavesOnlyWhenRecorded(e) { // otherwise onRecorded has reported it
 		c.cfg.Events.Pending(e, ch)
 	}
+}
+
+// leavesOnlyWhenRecorded reports whether e stays in the pending set until its own cell's record has it here. An event of a
+// merged cell also leaves when the successor has it, and one of an expelled station is dropped. It does not read the record,
+// which may be the caller.
+func (c *Peer) leavesOnlyWhenRecorded(e alerts.Event) bool {
+	return c.followedRecord(e.Cell) != nil && c.Directory().CurrentCell(e.Cell) == e.Cell && !c.IsRevoked(e.Station)
 }
 
 // openLinks starts flash and sync.

@@ -198,8 +198,12 @@ func (m *mesh) homeIs(want alerts.CellID, ids ...string) {
 		return m.agree()
 	})
 	for name, n := range m.nodes {
+		within := time.Minute
+		if slices.Contains(n.Cells(), want) {
+			within = time.Second // it has the record, and must not need a later event to show it
+		}
 		for _, id := range ids {
-			m.eventually(time.Minute, name+" shows "+id+" as "+string(want)+"'s", func() bool {
+			m.eventually(within, name+" shows "+id+" as "+string(want)+"'s", func() bool {
 				i, ok := n.Incident(incidentID(id))
 				return !ok || i.Cell == want
 			})
