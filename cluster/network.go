@@ -167,15 +167,14 @@ func (c *Peer) syncPartners() (out []pending.Peer) {
 }
 
 // syncWaitingCells makes a relayed station compare with a follower of each cell whose events wait here. Its relays may
-// follow other cells only: then they neither take these events nor know when they are recorded.
+// follow other cells only: then they neither take these events nor know when they are recorded. A post does so for the
+// cells that it does not follow: its desk would show their alarms as provisional until it met a follower by chance.
 func (c *Peer) syncWaitingCells() {
 	relays := c.relaysOf(c.cfg.Identity.Station)
-	if len(relays) == 0 {
-		return
-	}
 	isPost := func(s alerts.StationID) bool { kind, _ := c.cfg.Keyring.Kind(s); return kind.Trusted() }
 	for _, cell := range c.set.Cells() {
-		if len(c.unconfirmed(cell)) == 0 {
+		asks := len(relays) > 0 || c.cfg.Identity.Kind.Trusted() && c.followedRecord(cell) == nil
+		if !asks || len(c.unconfirmed(cell)) == 0 {
 			continue
 		}
 		followers := slices.DeleteFunc(c.aliveOthers(), func(s alerts.StationID) bool { return !c.Follows(s, cell) })

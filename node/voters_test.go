@@ -1,6 +1,7 @@
 package node
 
 import (
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -131,6 +132,14 @@ func TestAPostThatStopsFollowingACell(t *testing.T) {
 			i, ok := post.Incident(incidentID(id))
 			return ok && i.AlarmOpen() && i.KnownRecorded
 		})
+		// The post asks a follower every ten seconds. Comparisons with random peers would sometimes take longer.
+		for k := range 20 {
+			id, _, _ := m.raise("w2", scene("fire", "w2", fmt.Sprint("later-", k)))
+			m.eventually(11*time.Second, "the post knows that a later alarm is recorded", func() bool {
+				i, ok := post.Incident(incidentID(id))
+				return ok && post.peer.Confirmed(i.First)
+			})
+		}
 	})
 }
 
