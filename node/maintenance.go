@@ -21,9 +21,14 @@ func (n *Node) AllowRestart(configFile string) { n.maintained.AllowRestart(confi
 
 // newMaintenance makes the room by which admins look into this station and others.
 func (n *Node) newMaintenance() {
+	var reboot maintenance.Reboot
+	if box := thisBox(n.cfg); box.Spool != "" { // the package's own station
+		reboot = maintenance.Reboot{Pipe: maintenance.RebootPipe, StateFile: box.StateFile}
+	}
 	n.maintained = maintenance.NewBox(maintenance.BoxConfig{
 		Station: n.cfg, Machine: devices.ThisMachine, Monitor: n.monitor, Person: n.people.Person, Health: n.health.Own, Ready: n.peer.Ready,
 		InAlarm: n.rollout.InAlarm,
+		Reboot:  reboot,
 		Restart: func(ctx context.Context) {
 			n.Drain(ctx, DrainRequest{Wait: drainBeforeRestart})
 			select {

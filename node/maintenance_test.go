@@ -96,6 +96,7 @@ func TestAnAdminLooksIntoABoxBehindNAT(t *testing.T) {
 		admin := m.signIn(post, map[string]any{"person": "admin-yu"})
 		m.must(http.StatusConflict, post, boxPath+"/devices", admin, api.SetBoxDevices{Modem: "/dev/ttyUSB2"})
 		m.must(http.StatusUnprocessableEntity, post, boxPath+"/devices", admin, api.SetBoxDevices{})
+		m.must(http.StatusConflict, post, boxPath+"/restart", admin, api.RestartBox{Run: first.Run, Machine: true})
 		order := func(path string, body any) {
 			m.must(http.StatusAccepted, post, boxPath+path, admin, body)
 			m.must(http.StatusAccepted, post, boxPath+path, admin, body)

@@ -25,6 +25,8 @@ contents:
   - {src: "${BUILT}/hive-install", dst: /usr/lib/hive/hive-install, file_info: {mode: 0755}, expand: true}
   - {src: configs/package/hive-install.path, dst: /lib/systemd/system/hive-install.path, file_info: {mode: 0644}}
   - {src: configs/package/hive-install.service, dst: /lib/systemd/system/hive-install.service, file_info: {mode: 0644}}
+  - {src: configs/package/hive-reboot.socket, dst: /lib/systemd/system/hive-reboot.socket, file_info: {mode: 0644}}
+  - {src: configs/package/hive-reboot.service, dst: /lib/systemd/system/hive-reboot.service, file_info: {mode: 0644}}
   - {src: configs/package/apt.conf, dst: /etc/apt/apt.conf.d/52hive, type: config, file_info: {mode: 0644}}
   - {src: configs/station.yaml, dst: /usr/share/doc/hive/station.yaml, file_info: {mode: 0644}}
   - {src: configs/package/alerts.yaml, dst: /usr/share/doc/hive/alerts.yaml, file_info: {mode: 0644}}

@@ -11,6 +11,8 @@ type BoxStatus struct {
 	Warnings []alerts.Text `json:"warnings" doc:"why it is not ready, and those warnings of hive status that name no person"`
 	Alarm    bool          `json:"alarm" doc:"it has a part in an open alarm, which a restart would interrupt there"`
 
+	Reboots bool `json:"reboots,omitempty" doc:"it can restart its whole machine"`
+
 	Modem       DeviceSetting `json:"modem"`
 	Loudspeaker DeviceSetting `json:"loudspeaker"`
 }
@@ -41,7 +43,8 @@ type BoxLogLine struct {
 
 // RestartBox asks a station to restart.
 type RestartBox struct {
-	Run string `json:"run" minLength:"1" maxLength:"64" doc:"from its status; if that run has ended, nothing is done"`
+	Run     string `json:"run" minLength:"1" maxLength:"64" doc:"from its status; if that run has ended, nothing is done"`
+	Machine bool   `json:"machine,omitempty" doc:"restart the whole machine, not only the program; refused unless its status says reboots"`
 }
 
 // SetBoxDevices chooses a station's modem, loudspeaker or both.

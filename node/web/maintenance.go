@@ -22,7 +22,7 @@ type maintenance interface {
 	Status(ctx context.Context, by alerts.Subject, at alerts.StationID) (api.BoxStatus, error)
 	Log(ctx context.Context, by alerts.Subject, at alerts.StationID) (api.BoxLog, error)
 	Bundle(ctx context.Context, by alerts.Subject, at alerts.StationID) ([]byte, error)
-	Restart(ctx context.Context, by alerts.Subject, at alerts.StationID, run string) (api.BoxRestart, error)
+	Restart(ctx context.Context, by alerts.Subject, at alerts.StationID, how api.RestartBox) (api.BoxRestart, error)
 	SetDevices(ctx context.Context, by alerts.Subject, at alerts.StationID, to api.SetBoxDevices) (api.BoxRestart, error)
 }
 
@@ -98,7 +98,7 @@ func (s maintenanceServer) restart(ctx context.Context, c *call, in *boxOrderInp
 	if err := s.check(c); err != nil {
 		return nil, err
 	}
-	return fromBox(s.office.Restart(ctx, c.who.Subject, in.Station, in.Body.Run))
+	return fromBox(s.office.Restart(ctx, c.who.Subject, in.Station, in.Body))
 }
 
 func (s maintenanceServer) setDevices(ctx context.Context, c *call, in *boxOrderInput[api.SetBoxDevices]) (*boxOutput[api.BoxRestart], error) {

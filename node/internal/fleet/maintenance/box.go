@@ -27,6 +27,7 @@ type BoxConfig struct {
 	Ready   func() error
 	InAlarm func() bool
 	Restart func(context.Context) // called once at most
+	Reboot  Reboot
 }
 
 // Box answers for this station, between Start and Close.

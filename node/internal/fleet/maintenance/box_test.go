@@ -3,10 +3,12 @@ package maintenance
 import (
 	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"syscall"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -60,6 +62,47 @@ func TestABoxRestartsOnceOnAFreshOrderOfAnAdmin(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestTheMachineRestartsOnlyIfSystemdListensAndNoUpgradeRuns(t *testing.T) {
+	withBox(t, func(t *testing.T, b *Box, restarts chan struct{}) {
+		dir := t.TempDir()
+		reboot := Reboot{Pipe: filepath.Join(dir, "pipe"), StateFile: filepath.Join(dir, "state")}
+		b.cfg.Reboot = reboot
+		if err := syscall.Mkfifo(reboot.Pipe, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		r := request{By: "admin", What: alerts.MaintenanceAsked{Action: alerts.MaintenanceRestart}, Machine: true}
+		if _, err := b.answer(r); !errors.Is(err, errCannotReboot) {
+			t.Errorf("while nobody listens: %v", err)
+		}
+		systemd, err := syscall.Open(reboot.Pipe, syscall.O_RDWR|syscall.O_NONBLOCK, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer syscall.Close(systemd)
+		asked := func() int {
+			time.Sleep(restartAfter + time.Second)
+			n, _ := syscall.Read(systemd, make([]byte, 10))
+			return max(n, 0)
+		}
+
+		_ = os.WriteFile(reboot.StateFile, []byte(`{"phase":"trial"}`), 0o600)
+		if _, err := b.answer(r); err == nil {
+			t.Error("it consents during an upgrade")
+		}
+		_ = os.Remove(reboot.StateFile)
+		consent, err := b.answer(r)
+		if err != nil || !consent.Machine || asked() != 0 {
+			t.Fatalf("the consent is %+v, %v", consent, err)
+		}
+		r.Ticket = consent.Ticket
+		_, _ = b.answer(r)
+		_, _ = b.answer(r)
+		if n := asked(); n != 1 || len(restarts) > 0 {
+			t.Errorf("systemd was asked %d times, and the program restarted %d times", n, len(restarts))
+		}
+	})
 }
 
 func TestReadingsAreBounded(t *testing.T) {

@@ -36,7 +36,8 @@ type request struct {
 	Reading string `cbor:"3,keyasint,omitempty"` // an id that the asker chooses
 	Offset  int    `cbor:"4,keyasint,omitempty"`
 
-	Ticket ticket `cbor:"5,keyasint"`
+	Ticket  ticket `cbor:"5,keyasint"`
+	Machine bool   `cbor:"6,keyasint,omitempty"` // restart the machine, not only the program
 }
 
 // ticket is a moment in one run of a station.
@@ -53,6 +54,7 @@ type answer struct {
 
 	Ticket   ticket `cbor:"4,keyasint"`
 	Restarts bool   `cbor:"5,keyasint,omitempty"` // false: the order leaves nothing to do
+	Machine  bool   `cbor:"6,keyasint,omitempty"` // repeats the request's, which an older station overlooks
 }
 
 // refusal carries its words, so that a post can show those of a newer program.

@@ -90,9 +90,9 @@ func (o *Office) read(ctx context.Context, by alerts.Subject, at alerts.StationI
 	}
 }
 
-// Restart restarts a station, unless the given run has ended already.
-func (o *Office) Restart(ctx context.Context, by alerts.Subject, at alerts.StationID, run string) (api.BoxRestart, error) {
-	return o.order(ctx, by, alerts.MaintenanceAsked{Station: at, Action: alerts.MaintenanceRestart}, run)
+// Restart restarts a station or its machine, unless the given run has ended already.
+func (o *Office) Restart(ctx context.Context, by alerts.Subject, at alerts.StationID, how api.RestartBox) (api.BoxRestart, error) {
+	return o.order(ctx, by, alerts.MaintenanceAsked{Station: at, Action: alerts.MaintenanceRestart}, how)
 }
 
 // SetDevices has a station save the chosen devices and restart, unless it uses them already.
@@ -101,24 +101,29 @@ func (o *Office) SetDevices(ctx context.Context, by alerts.Subject, at alerts.St
 		return api.BoxRestart{}, api.ProblemOf(http.StatusUnprocessableEntity, "invalid",
 			alerts.Mistakef("请选择短信模块或大喇叭。", "give modem, loudspeaker or both")).At("body")
 	}
-	return o.order(ctx, by, alerts.MaintenanceAsked{Station: at, Action: alerts.MaintenanceDevices, Modem: to.Modem, Loudspeaker: to.Loudspeaker}, "")
+	return o.order(ctx, by, alerts.MaintenanceAsked{Station: at, Action: alerts.MaintenanceDevices, Modem: to.Modem, Loudspeaker: to.Loudspeaker}, api.RestartBox{})
 }
 
 // order has the station check an order, notes it, and only then gives it, so that nothing happens that the history lacks. An
 // empty run stands for any.
-func (o *Office) order(ctx context.Context, by alerts.Subject, what alerts.MaintenanceAsked, run string) (api.BoxRestart, error) {
+func (o *Office) order(ctx context.Context, by alerts.Subject, what alerts.MaintenanceAsked, how api.RestartBox) (api.BoxRestart, error) {
 	if err := o.check(what.Station); err != nil {
 		return api.BoxRestart{}, err
 	}
-	consent, err := o.ask(ctx, request{By: by.Person, What: what})
-	runEnded := run != "" && run != consent.Ticket.Run
+	r := request{By: by.Person, What: what, Machine: how.Machine}
+	consent, err := o.ask(ctx, r)
+	runEnded := how.Run != "" && how.Run != consent.Ticket.Run
 	if err != nil || runEnded || !consent.Restarts {
 		return api.BoxRestart{Run: consent.Ticket.Run}, err
+	}
+	if consent.Machine != r.Machine {
+		return api.BoxRestart{}, refused(errCannotReboot)
 	}
 	if err := o.note(ctx, by, what, consent.Ticket.Run); err != nil {
 		return api.BoxRestart{}, err
 	}
-	done, err := o.ask(ctx, request{By: by.Person, What: what, Ticket: consent.Ticket})
+	r.Ticket = consent.Ticket
+	done, err := o.ask(ctx, r)
 	return api.BoxRestart{Restarting: done.Restarts, Run: consent.Ticket.Run}, err
 }
 

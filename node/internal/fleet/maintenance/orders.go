@@ -26,6 +26,9 @@ func (b *Box) obey(r request) (answer, error) {
 	b.ordering.Lock()
 	defer b.ordering.Unlock()
 	saved, err := b.savedLocked()
+	if err == nil && r.Machine {
+		err = b.cfg.Reboot.check()
+	}
 	if err != nil {
 		return answer{}, err
 	}
@@ -34,7 +37,7 @@ func (b *Box) obey(r request) (answer, error) {
 		return answer{}, err
 	}
 	inForce := devices.Same(chosen, saved) && devices.Same(chosen, b.cfg.Station.Notifiers)
-	a := answer{Ticket: ticket{b.run, time.Since(b.born)}, Restarts: r.What.Action == alerts.MaintenanceRestart || !inForce}
+	a := answer{Ticket: ticket{b.run, time.Since(b.born)}, Restarts: r.What.Action == alerts.MaintenanceRestart || !inForce, Machine: r.Machine}
 	switch {
 	case r.Ticket.Run == "", !a.Restarts:
 		return a, nil
@@ -47,7 +50,7 @@ func (b *Box) obey(r request) (answer, error) {
 		return a, alerts.Mistakef("设置没有改动：写不进这台设备的 station.yaml（%v）。请检查它的存储和这个文件的权限。",
 			"nothing was changed: station.yaml cannot be written (%v); check that station's disk and the file's permissions", err)
 	}
-	b.restartLocked(r.What.Action)
+	b.restartLocked(r)
 	return a, nil
 }
 
@@ -71,15 +74,23 @@ func (b *Box) savedLocked() (config.Notifiers, error) {
 	return saved.Notifiers, nil
 }
 
-func (b *Box) restartLocked(why alerts.MaintenanceAction) {
+func (b *Box) restartLocked(r request) {
 	if b.restarting {
 		return
 	}
 	b.restarting = true
-	b.cfg.Monitor.Log().Info("restarting on an admin's order", zap.String("action", string(why)))
+	b.cfg.Monitor.Log().Info("restarting on an admin's order", zap.String("action", string(r.What.Action)), zap.Bool("machine", r.Machine))
 	b.workers.Go(func() {
-		if b.sleep(restartAfter) {
-			b.cfg.Restart(b.ctx)
+		if !b.sleep(restartAfter) {
+			return
 		}
+		if r.Machine {
+			err := b.cfg.Reboot.ask()
+			if err == nil {
+				return
+			}
+			b.cfg.Monitor.Log().Warn("cannot restart the machine; restarting only the program", zap.Error(err))
+		}
+		b.cfg.Restart(b.ctx)
 	})
 }

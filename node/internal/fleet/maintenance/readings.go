@@ -88,6 +88,7 @@ func (b *Box) writeStatus(w io.Writer) error {
 	s := api.BoxStatus{Run: b.run, Uptime: int64(time.Since(b.born) / time.Second), Alarm: b.cfg.InAlarm(), Warnings: []alerts.Text{}}
 	s.Report, s.Troubles = b.cfg.Health()
 	s.Modem, s.Loudspeaker = b.cfg.Machine.Settings(b.cfg.Station.Notifiers)
+	s.Reboots = b.cfg.Reboot.possible()
 	if err := b.cfg.Ready(); err != nil {
 		s.Warnings = append(s.Warnings, alerts.TextOf(err))
 	}

@@ -3230,6 +3230,10 @@ export interface BoxStatus {
   alarm: boolean;
   loudspeaker: DeviceSetting;
   modem: DeviceSetting;
+  /**
+   * it can restart its whole machine
+   */
+  reboots?: boolean;
   report: StationReport;
   /**
    * differs after every start of the station
@@ -7621,6 +7625,10 @@ export interface Standpoint {
   index: number;
 }
 export interface RestartBox {
+  /**
+   * restart the whole machine, not only the program; refused unless its status says reboots
+   */
+  machine?: boolean;
   /**
    * from its status; if that run has ended, nothing is done
    */

@@ -16,7 +16,7 @@
   const { client, station, close }: { client: Client; station: StationHealth; close: () => void } = $props();
 
   /** How often a restarting station is asked whether it is back, and when it is overdue, in ms. */
-  const [lookEvery, overdueAfter] = [3000, 120_000];
+  const [lookEvery, overdueAfter, machineOverdueAfter] = [3000, 120_000, 300_000];
   const tabs = ['status', 'log', 'devices'] as const;
 
   let tab = $state<(typeof tabs)[number]>('status');
@@ -24,6 +24,8 @@
   let log = $state.raw<BoxLog>();
   /** The restart that waits for confirmation, with the devices to save before it. */
   let asked = $state.raw<{ devices: SetBoxDevices | undefined }>();
+  /** Whether that restart is of the whole machine. */
+  let machine = $state(false);
   /** The run whose end is awaited. */
   let ending = $state('');
   let progress = $state<'restarting' | 'overdue' | 'back' | 'unchanged' | 'downloaded'>();
@@ -67,13 +69,13 @@
   const ask = (devices?: SetBoxDevices): Promise<void> =>
     attempt(async () => {
       status = await readStatus();
-      asked = { devices };
+      [asked, machine] = [{ devices }, false];
     });
 
   const restart = (): Promise<void> =>
     attempt(async () => {
       const devices = asked?.devices;
-      const answer = await client.change<BoxRestart>(`${path}/${devices ? 'devices' : 'restart'}`, devices ?? { run: status?.run });
+      const answer = await client.change<BoxRestart>(`${path}/${devices ? 'devices' : 'restart'}`, devices ?? { run: status?.run, machine: machine || undefined });
       [asked, log, tab] = [undefined, undefined, 'status'];
       if (answer.restarting) [ending, progress] = [answer.run, 'restarting'];
       else [status, progress] = [await readStatus(), 'unchanged'];
@@ -88,7 +90,7 @@
   $effect(() => {
     if (!ending) return;
     const stop = poll(lookForReturn, lookEvery, lookEvery + 1000);
-    const overdue = setTimeout(() => (progress = 'overdue'), overdueAfter);
+    const overdue = setTimeout(() => (progress = 'overdue'), machine ? machineOverdueAfter : overdueAfter);
     return () => {
       stop();
       clearTimeout(overdue);
@@ -102,6 +104,12 @@
       <h3>{say(asked.devices ? 'maintenance.ask.devices' : 'maintenance.ask.restart', { name: station.name })}</h3>
       {#if status?.alarm}<p class="todo" role="alert"><strong>{say('maintenance.ask.alarm')}</strong></p>{/if}
       <p>{say('maintenance.ask.means')}</p>
+      {#if !asked.devices && status?.reboots}
+        <label class="choice"><input type="checkbox" bind:checked={machine} /> {say('maintenance.ask.machine')}</label>
+        <p class="quiet">{say('maintenance.ask.machine.means')}</p>
+      {:else if !asked.devices}
+        <p class="quiet">{say('maintenance.ask.program')}</p>
+      {/if}
     {:else if status && !ending}
       <Tabs tabs={tabs.map((id) => ({ id, title: say(`maintenance.tab.${id}`) }))} bind:open={() => tab, show}>
         {#if tab === 'status'}
