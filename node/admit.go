@@ -51,6 +51,9 @@ func (n *Node) joinHandler() func(net.Conn) {
 		if err == nil {
 			who, der, err = n.authority.Enrol(c, reply)
 		}
+		if errors.Is(err, trust.ErrInquiry) {
+			return
+		}
 		if err == nil {
 			_, err = n.keyring.Add(der)
 		}

@@ -64,6 +64,7 @@ func (n *Node) assemble(env Environment) error {
 	n.certs = certs.New(certs.Config{
 		Station: n.cfg, Self: n.identity.Who, Cert: n.identity.Cert, Addr: n.server.Addr(), Keyring: n.keyring, Authority: n.authority,
 		Wall: trust.WallOf(env.Network), Roots: env.Roots, Monitor: n.monitor,
+		Predecessors: func(who trust.Who) []alerts.StationID { return n.county.Predecessors(who) },
 	})
 	if err := n.newPeer(env, file); err != nil {
 		return err
@@ -71,6 +72,7 @@ func (n *Node) assemble(env Environment) error {
 	n.certs.SetPeer(n.peer)
 	if n.authority != nil {
 		n.authority.DateBy(n.certs.IssueDate)
+		n.authority.NameBy(n.certs.HostNames)
 	}
 	n.county, err = county.New(county.Config{
 		Self: n.identity.Who, File: file, Rules: rules, RulesText: rulesText, Peer: n.peer, Keyring: n.keyring, Monitor: n.monitor,
@@ -291,7 +293,7 @@ func (n *Node) newWeb(accessLog staffLog) {
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases:  n.phrases,
 		Upgrades: n.rollout,
-		Planned:  n.county.Planned, Named: n.people.Named, CountyTitle: n.county.Title(),
+		Planned:  n.county.Planned, Replaced: n.county.Replaced, Named: n.people.Named, CountyTitle: n.county.Title(),
 	}
 	stations := lists.Stations{County: n.county, Registry: n.people, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing, cfg.Retirements = stations, n.pairing, n.retirement

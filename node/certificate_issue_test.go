@@ -10,10 +10,12 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/host/certs/certstest"
 )
@@ -110,6 +112,75 @@ func TestTheCountyHandsOutCertificates(t *testing.T) {
 		time.Sleep(time.Minute)
 		if now, err := m.look(xinzhuang, outside+"/healthz", web.Root); err != nil || !now.NotAfter.After(first.NotAfter) {
 			t.Errorf("its certificate is not renewed: %v", err)
+		}
+	})
+}
+
+// A replaced station got a certificate for its new id alone, so no browser opened its place's address.
+func TestAPlaceKeepsItsAddressWhenItsMachineIsReplaced(t *testing.T) {
+	overTheNetwork(t, func(m *mesh) {
+		const outside = "https://xinzhuang.yongqing.example"
+		m.configure(post, func(c *Config) { c.URL = "https://hancun-post.yongqing.example" })
+		m.start(post)
+		m.start(xinzhuang)
+		m.eventually(2*time.Minute, "the village has its address", func() bool { return m.nodes[xinzhuang].URL() == outside })
+		a, who := m.nodes[post].authority, m.nodes[xinzhuang].identity.Who
+		root := must(a.WebAuthority()).Root
+		tokenFor := func(id alerts.StationID) string {
+			who.Station = id
+			return must(a.Token(who, []string{m.configs[post].Mesh}, time.Hour))
+		}
+		join := func(token string, wish alerts.StationID, url string) (Config, error) {
+			cfg := m.configs[xinzhuang]
+			cfg.Dir, cfg.URL = m.t.TempDir(), url
+			_, err := JoinOn(m.t.Context(), m.net.Host(xinzhuang), token, wish, &cfg)
+			return cfg, err
+		}
+
+		// The id shows whose successor the first is. The admin chose the second's id, and the third has no url.
+		old, names := xinzhuang, []string{"xinzhuang.yongqing.example"}
+		for _, next := range []struct{ id, url string }{{"xinzhuang-2", outside}, {"chosen", outside}, {"chosen-2", ""}} {
+			m.stop(old)
+			token := tokenFor(alerts.StationID(next.id))
+			must(ReplaceOn(m.t.Context(), m.net.Host(post), m.saved(post), alerts.StationID(old)))
+			if next.id == "chosen" {
+				if err := MarkReplacing(m.saved(post), token, alerts.StationID(old)); err != nil {
+					t.Fatal(err)
+				}
+			}
+			if _, err := join(tokenFor(""), "xinzhuang-9", ""); err == nil || !strings.Contains(err.Error(), "is taken") {
+				t.Fatalf("a station made itself the successor: %v", err)
+			}
+			if _, err := join(token, "", "https://zhangyong.yongqing.example"); err == nil || !strings.Contains(err.Error(), "--url "+outside) {
+				t.Fatalf("%s joins with another station's address: %v", next.id, err)
+			}
+			m.configs[next.id] = must(join(token, "", next.url))
+			m.startAt(next.id, xinzhuang)
+			m.eventually(2*time.Minute, next.id+" has a certificate", func() bool { return m.nodes[next.id].certs.Shown() != nil })
+			old, names = next.id, append(names, next.id+".yongqing.example")
+			shown, err := m.look(next.id, outside+"/healthz", root)
+			if err != nil || !slices.Equal(shown.DNSNames, names) || m.nodes[next.id].URL() != outside {
+				t.Fatalf("%s announces %s and shows %v: %v", next.id, m.nodes[next.id].URL(), m.nodes[next.id].certs.Shown().DNSNames, err)
+			}
+		}
+
+		if now := m.nodes[post].county.Replaced()["chosen"]; now != "chosen-2" {
+			t.Errorf("commands take the replaced id for %q", now)
+		}
+
+		// A token that was never used gives no name to a later station with its id.
+		if err := MarkReplacing(m.saved(post), tokenFor("later"), alerts.StationID(old)); err != nil {
+			t.Fatal(err)
+		}
+		token := tokenFor("later")
+		if _, err := join(token, "", outside); err == nil || !strings.Contains(err.Error(), "--url https://later.yongqing.example") {
+			t.Errorf("a new station joins with the village's address: %v", err)
+		}
+		m.stop(post)
+		m.configure(post, func(c *Config) { c.Certificate.Others = m.t.TempDir() })
+		m.start(post)
+		if _, err := join(token, "", "https://any.other.example"); err != nil {
+			t.Errorf("in a county with certificate files: %v", err)
 		}
 	})
 }

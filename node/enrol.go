@@ -57,6 +57,9 @@ func Init(f Founding) error {
 	if _, err := os.Stat(filepath.Join(dir, ConfigFile)); err == nil {
 		return alerts.Mistakef("%[1]s 里已经有一个站点", "%s: %v: it holds a station already", dir, fs.ErrExist)
 	}
+	if err := checkNewAddress(f.Config); err != nil {
+		return err
+	}
 	a, err := openOrCreateAuthority(f.County, filepath.Join(dir, config.AuthorityDir))
 	if err != nil {
 		return err
@@ -121,6 +124,9 @@ func JoinOn(ctx context.Context, nw trust.Network, token string, wish alerts.Sta
 		return trust.Who{}, err
 	}
 	cfg.Power, cfg.Notifiers = devices.Power, devices.Notifiers // the addresses are the caller's choice
+	if err := checkJoiningAddress(ctx, nw, token, *cfg); err != nil {
+		return trust.Who{}, err
+	}
 	id, blob, err := trust.Join(ctx, nw, token, filepath.Join(cfg.Dir, config.IdentityDir), wish)
 	if err != nil {
 		return trust.Who{}, err

@@ -80,6 +80,16 @@ func ReplaceOn(ctx context.Context, nw trust.Network, dir string, s alerts.Stati
 	return notifyFrom(ctx, nw, dir, notice, nil)
 }
 
+// MarkReplacing notes at the authority in dir that the station which joins with a token replaces old, so that its certificate
+// for browsers names old too.
+func MarkReplacing(dir, token string, old alerts.StationID) error {
+	a, err := openAuthority(dir)
+	if err != nil {
+		return err
+	}
+	return a.MarkReplacing(token, old)
+}
+
 // SuccessorID returns the first free id for the successor of a station: OLD-2, OLD-3, …
 func SuccessorID(dir string, old alerts.StationID) (alerts.StationID, error) {
 	a, err := openAuthority(dir)

@@ -40,6 +40,8 @@ type Authority struct {
 	key ed25519.PrivateKey
 	now func() (time.Time, error) // dates certificates; nil: the machine's clock
 
+	names func(Who, alerts.StationID) []string // see NameBy
+
 	mu   sync.Mutex
 	used map[string]tokenUse                    // by token number
 	keys map[alerts.StationID]ed25519.PublicKey // issued ids
@@ -328,6 +330,8 @@ func (a *Authority) Redeem(text string, pub ed25519.PublicKey, requestedID alert
 	switch {
 	case again:
 		w.Station = before.station
+	case w.Station == "" && a.looksLikeSuccessorLocked(requestedID):
+		return nil, Who{}, fmt.Errorf("%w: %s", ErrTaken, requestedID)
 	case w.Station == "" && requestedID != "":
 		w.Station = requestedID
 	case w.Station == "":

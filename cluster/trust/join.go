@@ -47,11 +47,13 @@ type joinResponse struct {
 	Root    []byte `cbor:"4,keyasint,omitempty"`
 	Gossip  []byte `cbor:"5,keyasint,omitempty"`
 	Config  []byte `cbor:"6,keyasint,omitempty"`
+
+	HostNames []string `cbor:"7,keyasint,omitempty"` // only in the answer to a joinInquiry
 }
 
 // Enrol answers one joining station on c, and closes c. It receives a token and a public key, and sends the
 // certificate, the root, the gossip key and config, which it does not read. It returns who joined and the new
-// certificate.
+// certificate, or ErrInquiry.
 func (a *Authority) Enrol(c net.Conn, config []byte) (w Who, der []byte, err error) {
 	defer c.Close()
 	if err := c.SetDeadline(time.Now().Add(joinTimeout)); err != nil {
@@ -60,6 +62,9 @@ func (a *Authority) Enrol(c net.Conn, config []byte) (w Who, der []byte, err err
 	var req joinRequest
 	if err := wire.ReadFrameMax(bufio.NewReader(c), &req, maxJoinRequest); err != nil {
 		return Who{}, nil, fmt.Errorf("read a request to join: %w", err)
+	}
+	if req.Version == joinInquiry {
+		return Who{}, nil, errors.Join(ErrInquiry, wire.WriteFrame(c, joinResponse{Version: joinVersion, HostNames: a.answerInquiry(req)}))
 	}
 	w, der, err = a.answer(req)
 	resp := joinResponse{Version: joinVersion, Cert: der, Root: a.Root.Raw, Gossip: a.gossipKey(), Config: config}
@@ -124,24 +129,32 @@ func Join(ctx context.Context, nw Network, token string, dir string, requestedID
 	if err != nil {
 		return nil, nil, err
 	}
-	var resp joinResponse
-	var asked string
-	err = busy.Ask(ctx, joinPatience, t.Addrs, func(addr string) (err error) {
-		asked = addr
-		if resp, err = requestJoin(ctx, nw, addr, t, key, token, requestedID); err != nil {
-			return fmt.Errorf("%s: %w", addr, busy.Mark(err))
-		}
-		return nil
-	})
+	sig := ed25519.Sign(key, append([]byte(forJoin), token...))
+	resp, asked, err := askCounty(ctx, nw, t, joinRequest{Version: joinVersion, Token: token, Key: key.Public().(ed25519.PublicKey), RequestedID: requestedID, Sig: sig})
 	if err != nil {
-		return nil, nil, alerts.Mistakef("令牌里县 %s 的地址都连不上：%v。生成令牌的站点必须开着，令牌里的 TCP 端口要映射到它，并在防火墙上放行",
-			"join county %s: no address of the token answers: %v (the station that created the token must be running, "+
-				"and the TCP port in the token forwarded to it and open in its firewall)", t.County, err)
+		return nil, nil, err
 	}
 	if resp.Error != "" {
 		return nil, nil, alerts.Mistakef("%s 不让本站加入：%s", "%s does not let this station in: %s", asked, refusalText(resp.Error))
 	}
 	return saveJoined(t, resp, key, dir)
+}
+
+// askCounty sends a request to the token's addresses until one answers, and returns that one.
+func askCounty(ctx context.Context, nw Network, t Token, req joinRequest) (resp joinResponse, asked string, err error) {
+	err = busy.Ask(ctx, joinPatience, t.Addrs, func(addr string) (err error) {
+		asked = addr
+		if resp, err = requestJoin(ctx, nw, addr, t, req); err != nil {
+			return fmt.Errorf("%s: %w", addr, busy.Mark(err))
+		}
+		return nil
+	})
+	if err != nil {
+		return resp, asked, alerts.Mistakef("令牌里县 %s 的地址都连不上：%v。生成令牌的站点必须开着，令牌里的 TCP 端口要映射到它，并在防火墙上放行",
+			"join county %s: no address of the token answers: %v (the station that created the token must be running, "+
+				"and the TCP port in the token forwarded to it and open in its firewall)", t.County, err)
+	}
+	return resp, asked, nil
 }
 
 // refusalText adds Chinese to the reason for a refusal, which stations of every version send in English.
@@ -167,7 +180,7 @@ func loadOrCreateKey(dir string) (ed25519.PrivateKey, error) {
 	return key, err
 }
 
-func requestJoin(ctx context.Context, nw Network, addr string, t Token, key ed25519.PrivateKey, text string, requestedID alerts.StationID) (joinResponse, error) {
+func requestJoin(ctx context.Context, nw Network, addr string, t Token, req joinRequest) (joinResponse, error) {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
 	dialCtx, dialled := context.WithTimeout(ctx, joinDialTimeout)
@@ -186,8 +199,6 @@ func requestJoin(ctx context.Context, nw Network, addr string, t Token, key ed25
 	if err := c.HandshakeContext(ctx); err != nil {
 		return joinResponse{}, err
 	}
-	sig := ed25519.Sign(key, append([]byte(forJoin), text...))
-	req := joinRequest{Version: joinVersion, Token: text, Key: key.Public().(ed25519.PublicKey), RequestedID: requestedID, Sig: sig}
 	if err := wire.WriteFrame(c, req); err != nil {
 		return joinResponse{}, err
 	}

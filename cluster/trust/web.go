@@ -14,6 +14,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -151,9 +152,17 @@ func newWebRoot(county, domain string, key *ecdsa.PrivateKey, now time.Time) ([]
 // NameOf returns the host name that a station gets a certificate for.
 func (w *WebAuthority) NameOf(s alerts.StationID) string { return string(s) + "." + w.Domain }
 
-// Sign signs a station's certificate for its own host name and for the key of the request (PKCS #10, DER). It ignores
+// NamesOf returns the host names of the stations that s replaced, and then its own.
+func (w *WebAuthority) NamesOf(s alerts.StationID, replaced []alerts.StationID) (names []string) {
+	for _, old := range replaced {
+		names = append(names, w.NameOf(old))
+	}
+	return append(names, w.NameOf(s))
+}
+
+// Sign signs a station's certificate for the names of NamesOf and for the key of the request (PKCS #10, DER). It ignores
 // everything else in the request.
-func (w *WebAuthority) Sign(s alerts.StationID, request []byte, now time.Time) ([]byte, error) {
+func (w *WebAuthority) Sign(s alerts.StationID, request []byte, now time.Time, replaced ...alerts.StationID) ([]byte, error) {
 	r, err := x509.ParseCertificateRequest(request)
 	if err == nil {
 		err = r.CheckSignature()
@@ -165,18 +174,18 @@ func (w *WebAuthority) Sign(s alerts.StationID, request []byte, now time.Time) (
 		return nil, errors.New("request for a certificate: its key is not of P-256, which every browser knows")
 	}
 	t := &x509.Certificate{
-		SerialNumber: serial(), Subject: pkix.Name{CommonName: string(s)}, DNSNames: []string{w.NameOf(s)},
+		SerialNumber: serial(), Subject: pkix.Name{CommonName: string(s)}, DNSNames: w.NamesOf(s, replaced),
 		NotBefore: now.Add(-backdated), NotAfter: now.Add(webLeafLife), BasicConstraintsValid: true,
 		KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}
 	return x509.CreateCertificate(rand.Reader, t, w.Root, r.PublicKey, w.key)
 }
 
-// IsCurrent reports whether a station's certificate needs no renewal: it is of this authority, for the station's name,
+// IsCurrent reports whether a station's certificate needs no renewal: it is of this authority, for the station's names,
 // and has a third of its lifetime left.
-func (w *WebAuthority) IsCurrent(s alerts.StationID, der []byte, now time.Time) bool {
+func (w *WebAuthority) IsCurrent(s alerts.StationID, der []byte, now time.Time, replaced ...alerts.StationID) bool {
 	c, err := x509.ParseCertificate(der)
-	return err == nil && c.CheckSignatureFrom(w.Root) == nil && c.VerifyHostname(w.NameOf(s)) == nil &&
+	return err == nil && c.CheckSignatureFrom(w.Root) == nil && slices.Equal(c.DNSNames, w.NamesOf(s, replaced)) &&
 		c.NotAfter.Sub(now) > c.NotAfter.Sub(c.NotBefore)/3
 }
 

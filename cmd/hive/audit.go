@@ -57,6 +57,17 @@ func (c auditReportCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
+	if c.Station != "" && !idForm.MatchString(string(c.Station)) { // an incident keeps the id of the box at which it was raised
+		list, err := stationsAt(ctx, c.Dir)
+		if err != nil {
+			return alerts.Mistakef("要按名称查找站点，请先运行本站（%v）", "to find a station by name, start this station first (%v)", err)
+		}
+		s, err := list.find(string(c.Station))
+		if err != nil {
+			return err
+		}
+		span.Station = s.ID
+	}
 	shown, counted, names, err := node.Audit(ctx, c.Dir, span, func() (io.ReadCloser, error) { return c.record(ctx) })
 	if err != nil {
 		return alerts.Mistakef("没法核对本站的历史和记录：%v", "the station's history and record cannot be compared: %v", err)

@@ -80,13 +80,6 @@ func joined[T ~string](list []T) string {
 	return or(strings.Join(words, ","), "-")
 }
 
-func stationIDs(names []string) (ids []alerts.StationID) {
-	for _, name := range names {
-		ids = append(ids, alerts.StationID(name))
-	}
-	return ids
-}
-
 type cellsFormCmd struct {
 	sessionFlags `embed:""`
 	Cell         string   `arg:"" help:"The new cell's name: a to z, 0 to 9, - and _."`
@@ -112,12 +105,21 @@ func (c cellsFormCmd) Run(ctx context.Context, to console) error {
 		return alerts.Mistakef("%s 这个名称已经用过（也可能是已合并的片区），不能再用。hive cells 列出所有片区；要往现有的片区里添加，请用 hive cells move",
 			"the name %s is taken, perhaps by a cell that was merged: names are not used twice. hive cells lists all; hive cells move adds to an existing one", c.Cell)
 	}
-	if n := c.size(all, at.townships(ctx)); n < minStations {
+	list, err := fetchStations(ctx, at.get)
+	if err != nil {
+		return at.noAnswer("stations", err)
+	}
+	stations, unknownStation := list.ids(c.Stations)
+	founders, unknownFounder := list.ids(c.Founders)
+	if err := errors.Join(unknownStation, unknownFounder); err != nil {
+		return err
+	}
+	if n := c.size(all, list, stations); n < minStations {
 		fmt.Fprintln(to.err, say("%s 只有 %d 个站点。少于 %d 个时，投票站点一停，记录就会中断。小乡镇最好并入相邻的片区（hive cells move）。",
 			"%s has %d stations: with fewer than %d its record stops whenever a voter is off. A small township is better off in a neighbour's cell (hive cells move).", c.Cell, n, minStations))
 	}
 	err = c.changeDirectory(ctx, to, "/v1/cells", api.ChangeCellRequest{
-		ID: uuid.NewString(), Cell: alerts.CellID(c.Cell), Townships: c.Townships, Stations: stationIDs(c.Stations), Founders: stationIDs(c.Founders), Voters: c.Voters,
+		ID: uuid.NewString(), Cell: alerts.CellID(c.Cell), Townships: c.Townships, Stations: stations, Founders: founders, Voters: c.Voters,
 	}, say("已建立片区 %s", "cell %s is formed", c.Cell))
 	if p := (*api.Problem)(nil); errors.As(err, &p) && len(c.Founders) == 0 && (p.Code == string(alerts.NotOpen) || p.Code == "too_few_stations") {
 		return alerts.Mistakef("%.0[1]s没有建立片区 %[2]s：它在线的站点不够。请用 hive stations 核对乡镇名称和设备，先装好并开启设备。在此之前，该乡镇仍由现在的片区负责",
@@ -130,27 +132,19 @@ func (c cellsFormCmd) Run(ctx context.Context, to console) error {
 const minStations = 3
 
 // size counts the new cell's stations, as far as the asked station knows them.
-func (c cellsFormCmd) size(all []api.CellView, townships map[alerts.StationID]string) (n int) {
+func (c cellsFormCmd) size(all []api.CellView, list stationList, named []alerts.StationID) (n int) {
+	townships := map[alerts.StationID]string{}
+	for _, s := range list.all {
+		townships[s.ID] = s.Township
+	}
 	for _, x := range all {
 		for _, s := range x.Stations {
-			if slices.Contains(c.Stations, string(s)) || slices.Contains(c.Townships, townships[s]) {
+			if slices.Contains(named, s) || slices.Contains(c.Townships, townships[s]) {
 				n++
 			}
 		}
 	}
 	return n
-}
-
-// townships returns the township of each station.
-func (c *remote) townships(ctx context.Context) map[alerts.StationID]string {
-	var all api.StationsResponse
-	out := map[alerts.StationID]string{}
-	if c.get(ctx, "/v1/stations", &all) == nil {
-		for _, s := range all.Stations {
-			out[s.ID] = s.Township
-		}
-	}
-	return out
 }
 
 type cellsMoveCmd struct {
@@ -181,7 +175,10 @@ func (c cellsMoveCmd) Run(ctx context.Context, to console) error {
 	if !slices.Contains(known, alerts.CellID(c.To)) {
 		return alerts.Mistakef("没有片区 %s，现有：%s（hive cells form 可以新建）", "there is no cell %s; there are %s (hive cells form adds one)", c.To, joined(known))
 	}
-	change := api.ChangeCellRequest{ID: uuid.NewString(), Cell: alerts.CellID(c.To), Townships: c.Townships, Stations: stationIDs(c.Stations)}
+	change := api.ChangeCellRequest{ID: uuid.NewString(), Cell: alerts.CellID(c.To), Townships: c.Townships}
+	if change.Stations, err = at.stationIDs(ctx, c.Stations); err != nil {
+		return err
+	}
 	return c.changeDirectory(ctx, to, "/v1/cells", change, say("%s 已划入 %s", "%s moved to %s", joined(slices.Concat(c.Townships, c.Stations)), c.To))
 }
 

@@ -60,6 +60,10 @@ func (c expelCmd) Run(ctx context.Context, to console) error {
 	}
 	fmt.Fprintln(to.out, say("已清退 %s，并更换了通信密钥", "%s is expelled, and the gossip key is rotated", described))
 	printNotified(to.out, notified)
+	if list, err := stationsAt(ctx, c.Dir); err == nil && list.replaced[id] != "" {
+		fmt.Fprintln(to.out, say("注意：%s 是已经换下的旧设备。现在的设备 %s 没有清退；要清退它，请运行 hive expel %[2]s",
+			"NOTE: %s had been replaced. The present box, %s, is not expelled; to expel it, run hive expel %[2]s", id, list.replaced[id]))
+	}
 	return nil
 }
 

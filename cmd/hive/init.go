@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"hivemesh/cluster/trust"
 	"hivemesh/configs"
 	"hivemesh/node"
+	"hivemesh/node/api"
 	"hivemesh/node/textfile"
 )
 
@@ -163,12 +165,11 @@ func (c initCmd) Run(to console) error {
 		return err
 	}
 	f := node.Founding{Who: who, Config: cfg, Tables: tables}
-	mine := len(c.Voters) == 0
-	for _, v := range c.Voters {
-		f.Founders = append(f.Founders, alerts.StationID(v))
-		mine = mine || v == string(who.Station)
+	_, list := withListed(stationList{all: []api.StationView{{ID: who.Station, Name: who.Name}}}, data)
+	if f.Founders, err = list.ids(c.Voters); err != nil {
+		return err
 	}
-	if !mine {
+	if len(f.Founders) > 0 && !slices.Contains(f.Founders, who.Station) {
 		return alerts.Mistakef("--voters 必须包括 %s 自己，因为它是片区的第一个站点",
 			"--voters must include %s itself, because it is the cell's first station", who.Station)
 	}
@@ -187,6 +188,11 @@ func (c initCmd) Run(to console) error {
 		who.County, who.Station, who.Name, cfg.Dir, startCommand(cfg.Dir), cfg.Dir, dirOption(cfg.Dir)))
 	if c.Demo {
 		return nil
+	}
+	if cfg.URL != "" && cfg.AsksTheCounty() && !strings.HasPrefix(strings.ToLower(cfg.URL), "https://"+string(who.Station)+".") {
+		fmt.Fprintln(to.out, say("\n注意：本县自己的证书只发给 https://%s.本县域名，以及本站接替的站点的编号。否则，要用 %s 就得在 station.yaml 里设置 certificate，不然浏览器打不开本站。",
+			"\nNOTE: the county's own certificates are for https://%s.DOMAIN, and the ids of stations that this one replaces. Otherwise, to use %s, set certificate in station.yaml, or browsers will refuse this station.",
+			who.Station, cfg.URL))
 	}
 	return c.printNextSteps(to, cfg.Dir, who, data)
 }

@@ -77,9 +77,9 @@ func (c *remote) explainInputs(err error) error {
 func (s inputSession) list(ctx context.Context, station string) (api.InputList, error) {
 	var unknown error
 	if station != "" {
-		var id string
-		id, unknown = lookUp(aStation, station, s.names.stations)
-		station = or(id, station) // a station that has left the county may still have inputs
+		var found api.StationView
+		found, unknown = s.names.stations.find(station)
+		station = or(string(found.ID), station) // a station that has left the county may still have inputs
 	}
 	list, err := s.client().Inputs(ctx, alerts.StationID(station))
 	if unknown != nil && len(list.Inputs) == 0 {
@@ -121,7 +121,7 @@ func (s inputSession) find(ctx context.Context, arg inputArg) (api.InputView, er
 }
 
 func (s inputSession) stationName(in api.InputView) string {
-	return nameOrID(nameOf(s.names.stations, string(in.Station)), in.Station)
+	return nameOrID(s.names.stations.name(in.Station), in.Station)
 }
 
 func (s inputSession) categoryName(in api.InputView) string {

@@ -77,11 +77,11 @@ func parseMinutes(flag, text string) (int, error) {
 // assign gives an input a station and a category, each by id or name. Nil leaves it as it is.
 func assign(s *alerts.InputSettings, names vocabulary, station, category *string) (err error) {
 	if station != nil {
-		id, err := lookUp(aStation, *station, names.stations)
+		found, err := names.stations.find(*station)
 		if err != nil {
 			return err
 		}
-		s.Station = alerts.StationID(id)
+		s.Station = found.ID
 	}
 	if category != nil {
 		s.Category, err = lookUp(aCategory, *category, names.categories)

@@ -131,11 +131,7 @@ and its list of people.`
 }
 
 func (c stationsPairCmd) Run(ctx context.Context, to console) error {
-	at, all, err := c.stations(ctx)
-	if err != nil {
-		return err
-	}
-	id, err := stationNamed(slices.Concat(all.Stations, all.Planned), c.Station)
+	at, id, err := c.signInFor(ctx, c.Station)
 	if err != nil {
 		return err
 	}
@@ -151,6 +147,7 @@ func (c stationsPairCmd) Run(ctx context.Context, to console) error {
 	}
 	waiting, stop := context.WithTimeout(ctx, c.Wait)
 	defer stop()
+	var all api.StationsResponse
 	isUp := func(s api.StationView) bool { return s.ID == paired.Station && s.Alive }
 	for sleep.For(waiting, time.Second) == nil {
 		if at.get(waiting, "/v1/stations", &all) == nil && slices.ContainsFunc(all.Stations, isUp) {

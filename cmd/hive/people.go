@@ -80,7 +80,15 @@ func (c *remote) nameRoles(ctx context.Context, all []api.PersonView) error {
 // findPerson finds somebody by id, by telephone number, or by a name that only one person has.
 func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, error) {
 	if station, ok := strings.CutPrefix(query, string(api.KioskPerson(""))); ok {
-		return api.PersonView{PersonInfo: api.PersonInfo{ID: alerts.PersonID(query), Name: say("%s 的站点屏", "the kiosk of %s", station), Home: alerts.StationID(station)}}, nil
+		id := alerts.StationID(station) // the tablets of a replaced box keep its id
+		if !idForm.MatchString(station) {
+			ids, err := c.stationIDs(ctx, []string{station})
+			if err != nil {
+				return api.PersonView{}, err
+			}
+			id = ids[0]
+		}
+		return api.PersonView{PersonInfo: api.PersonInfo{ID: api.KioskPerson(id), Name: say("%s 的站点屏", "the kiosk of %s", station), Home: id}}, nil
 	}
 	all, err := c.people(ctx)
 	if err != nil {
@@ -105,7 +113,7 @@ func (c *remote) findPerson(ctx context.Context, query string) (api.PersonView, 
 	v, _ := c.vocabulary(ctx) // without it, their homes are given by id
 	var which []string
 	for _, p := range same {
-		which = append(which, say("%[1]s（%[4]s，电话 %[5]s）", "%[1]s (%s, %s)", p.ID, p.Name, p.Home, nameOf(v.stations, string(p.Home)), or(sheet.FormatPhone(p.Phone), "无")))
+		which = append(which, say("%[1]s（%[4]s，电话 %[5]s）", "%[1]s (%s, %s)", p.ID, p.Name, p.Home, v.stations.name(p.Home), or(sheet.FormatPhone(p.Phone), "无")))
 	}
 	return api.PersonView{}, alerts.Mistakef("有 %d 个人叫“%s”，请改用电话号码或编号：%s", "%d people are called %s; use the id: %s", len(same), query, listed(which))
 }
@@ -135,9 +143,10 @@ func (c peopleListCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	var home, role = "", alerts.Role("")
+	var home api.StationView
+	var role alerts.Role
 	if c.Home != "" {
-		if home, err = lookUp(aStation, c.Home, v.stations); err != nil {
+		if home, err = v.stations.find(c.Home); err != nil {
 			return err
 		}
 	}
@@ -147,12 +156,12 @@ func (c peopleListCmd) Run(ctx context.Context, to console) error {
 		}
 	}
 	some := slices.DeleteFunc(slices.Clone(all), func(p api.PersonView) bool {
-		return home != "" && string(p.Home) != home || role != "" && !(alerts.Person{Roles: p.Roles}).Has(role)
+		return home.ID != "" && p.Home != home.ID || role != "" && !(alerts.Person{Roles: p.Roles}).Has(role)
 	})
 	return c.print(to, map[string]any{"people": some}, func() {
 		rows := [][]string{headings("姓名,角色,村或站点,电话,编号", "name,roles,station,telephone,id")}
 		for _, p := range some {
-			rows = append(rows, []string{or(p.Name, "-"), describeRoles(p, v), nameOrID(nameOf(v.stations, string(p.Home)), p.Home), or(sheet.FormatPhone(p.Phone), "-"), string(p.ID)})
+			rows = append(rows, []string{or(p.Name, "-"), describeRoles(p, v), nameOrID(v.stations.name(p.Home), p.Home), or(sheet.FormatPhone(p.Phone), "-"), string(p.ID)})
 		}
 		table(to.out, rows)
 		fmt.Fprintln(to.out, say("列出 %d 人，共 %d 人", "%d of %d people", len(some), len(all)))
@@ -245,7 +254,7 @@ func printPerson(to console, p api.PersonResponse, bell *api.BellView, v vocabul
 	table(to.out, append([][]string{
 		{say("姓名", "name"), or(p.Name, "-")},
 		{say("编号", "id"), string(p.ID)},
-		{say("村或站点", "station"), say("%[2]s", "%s  %s", p.Home, nameOf(v.stations, string(p.Home)))},
+		{say("村或站点", "station"), say("%[2]s", "%s  %s", p.Home, v.stations.name(p.Home))},
 		{say("角色", "roles"), describeRoles(p.PersonView, v)},
 		{say("电话", "telephone"), or(sheet.FormatPhone(p.Phone), "-")},
 		{say("登录名", "login"), or(p.Login, "-")},

@@ -14,8 +14,12 @@ import (
 
 // invitePush creates and prints the push address of one device.
 func (c peopleInviteCmd) invitePush(ctx context.Context, to console, at *remote, who api.PersonView) error {
+	passOver, err := at.stationIDs(ctx, c.PassOver)
+	if err != nil {
+		return err
+	}
 	var made api.NewPushAddressResponse
-	if err := at.post(ctx, "/v1/people/"+string(who.ID)+"/bell/addresses", api.NewPushAddressRequest{PassOver: stationIDs(c.PassOver)}, &made); err != nil {
+	if err := at.post(ctx, "/v1/people/"+string(who.ID)+"/bell/addresses", api.NewPushAddressRequest{PassOver: passOver}, &made); err != nil {
 		return explainProblem(err)
 	}
 	return c.print(to, made, func() {

@@ -73,7 +73,10 @@ func (c peopleAddCmd) Run(ctx context.Context, to console) error {
 	}
 	form := api.AddPersonRequest{
 		ID: uuid.NewString(), Home: given.Home, Name: c.Name, Phone: orZero(given.Phone), Grants: orZero(given.Grants), Skills: orZero(given.Skills),
-		Lifeline: c.Lifeline, PassOver: stationIDs(c.PassOver),
+		Lifeline: c.Lifeline,
+	}
+	if form.PassOver, err = v.stations.ids(c.PassOver); err != nil {
+		return err
 	}
 	var t api.PersonChangeResponse
 	if err := at.post(ctx, "/v1/people", form, &t); err != nil {
@@ -109,11 +112,11 @@ func whenInForce(recorded bool) string {
 // parse returns a change with what the flags, home and phone give; its other fields are unset.
 func (f grantFlags) parse(v vocabulary, home, phone string) (form api.ChangePersonRequest, _ error) {
 	if home != "" {
-		id, err := lookUp(aStation, home, v.stations)
+		found, err := v.stations.find(home)
 		if err != nil {
 			return form, err
 		}
-		form.Home = alerts.StationID(id)
+		form.Home = found.ID
 	}
 	if phone != "" {
 		number, err := sheet.Phone(phone)
@@ -198,7 +201,10 @@ func (c peopleChangeCmd) Run(untimed context.Context, to console) error {
 		return alerts.Mistakef("没有说要改什么：请加上 --name、--phone、--home、--role、--skill 或 --lifeline",
 			"nothing to change: use --name, --phone, --home, --role, --skill, --lifeline …")
 	}
-	form.ID, form.PassOver = uuid.NewString(), stationIDs(c.PassOver)
+	form.ID = uuid.NewString()
+	if form.PassOver, err = v.stations.ids(c.PassOver); err != nil {
+		return err
+	}
 	if err := at.confirmUnrung(ctx, to, who.ID, api.UnrungRequest{Home: form.Home, Grants: form.Grants}); err != nil {
 		return err
 	}
@@ -277,7 +283,10 @@ func (c peopleEndCmd) Run(untimed context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	end := api.EndAccessRequest{ID: uuid.NewString(), Device: c.Device, SignOut: c.SignOut, PassOver: stationIDs(c.PassOver)}
+	end := api.EndAccessRequest{ID: uuid.NewString(), Device: c.Device, SignOut: c.SignOut}
+	if end.PassOver, err = at.stationIDs(ctx, c.PassOver); err != nil {
+		return err
+	}
 	if len(c.Role) > 0 {
 		if end.Roles, err = at.parseRoles(ctx, c.Role); err != nil {
 			return err

@@ -44,8 +44,12 @@ func (c peopleImportCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
+	passOver, err := at.stationIDs(ctx, c.PassOver)
+	if err != nil {
+		return err
+	}
 	job := listJob{kind: "people", rows: alerts.Text{Zh: "人", En: "people"}, path: c.File}
-	job.choices = api.ListChoices{AddStreets: c.AddStreets, PassOver: stationIDs(c.PassOver), ForAll: map[string]string{
+	job.choices = api.ListChoices{AddStreets: c.AddStreets, PassOver: passOver, ForAll: map[string]string{
 		"station": c.Home, "roles": strings.Join(c.Role, ","), "area": c.Area, "from": c.Since, "until": c.Until, "skills": strings.Join(c.Skill, ","),
 	}}
 	job.planHere = func(file []byte, choices api.ListChoices) (api.ListPreview, func() error, error) {

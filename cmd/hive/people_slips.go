@@ -44,19 +44,32 @@ func (f notJoinedFlags) notJoined(ctx context.Context, to console, at *remote) (
 		fmt.Fprintln(to.err, say("注意：这些站点没能报全谁已经加入（不在线、版本旧或设备太多），在那里加入的人可能仍在名单上：%s",
 			"warning: people who joined at these stations may still be listed (down, an older program, or too many devices): %s", strings.Join(unsure, ", ")))
 	}
-	list.Villages, err = f.choose(list.Villages)
+	var stations stationList
+	if len(f.Village) > 0 {
+		if stations, err = fetchStations(ctx, at.get); err != nil {
+			return list, err
+		}
+	}
+	list.Villages, err = f.choose(list.Villages, stations)
 	return list, err
 }
 
-func (f notJoinedFlags) choose(all []api.NotJoinedVillage) ([]api.NotJoinedVillage, error) {
+func (f notJoinedFlags) choose(all []api.NotJoinedVillage, stations stationList) ([]api.NotJoinedVillage, error) {
 	if f.Township != "" {
 		if all = slices.DeleteFunc(all, func(v api.NotJoinedVillage) bool { return v.Township != f.Township }); len(all) == 0 {
 			return nil, notAmongUnjoined(f.Township)
 		}
 	}
 	villages, people := map[string][]string{}, map[string][]string{}
+	stations.all = nil // a name need only be unique among these
 	for _, v := range all {
-		villages[v.Name], villages[string(v.ID)] = append(villages[v.Name], string(v.ID)), []string{string(v.ID)}
+		stations.all = append(stations.all, api.StationView{ID: v.ID, Name: v.Name, Township: v.Township})
+	}
+	for _, text := range f.Village {
+		villages[text] = nil
+		for _, s := range stations.matches(text) {
+			villages[text] = append(villages[text], string(s.ID))
+		}
 	}
 	keep, err := oneEach(f.Village, villages)
 	if err != nil {

@@ -14,8 +14,8 @@ import (
 type recoverCmd struct {
 	Dir string `station:"" help:"Directory of the surviving station with the most complete record." placeholder:"DIR"`
 	orConfig
-	Cell   alerts.CellID      `help:"The cell; by default the station's own." placeholder:"ID"`
-	Voters []alerts.StationID `required:"" help:"All surviving stations that will vote from now on, including this one." placeholder:"ID,ID"`
+	Cell   alerts.CellID `help:"The cell; by default the station's own." placeholder:"ID"`
+	Voters []string      `required:"" help:"All surviving stations that will vote from now on, including this one, by id or name." placeholder:"ID,ID"`
 	passphraseFlag
 	Authority string `help:"The county's authority: the exported file, or the directory of the station that holds it. Needed if only village stations are left." placeholder:"FILE|DIR"`
 	Yes       bool   `name:"yes-the-others-are-gone" help:"Confirm that the other voters are lost. Without it nothing is changed."`
@@ -57,7 +57,11 @@ func (c recoverCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
-	who := node.Survivors{Cell: c.Cell, Stations: c.Voters}
+	list, _ := stationsAt(ctx, c.Dir) // ids do without it
+	who := node.Survivors{Cell: c.Cell}
+	if who.Stations, err = list.ids(c.Voters); err != nil {
+		return err
+	}
 	survey, err := op.Survey(ctx, who)
 	if err != nil {
 		return err
@@ -87,8 +91,8 @@ func (c recoverCmd) Run(ctx context.Context, to console) error {
 	if survey, err = op.Recover(ctx, recovery); err != nil {
 		return alerts.Mistakef("没有恢复：%v", "not recovered: %v", err)
 	}
-	lagging := c.laggingVoters(survey)
-	for until := time.Now().Add(epochTimeout); len(lagging) > 0 && time.Now().Before(until); lagging = c.laggingVoters(survey) {
+	lagging := laggingVoters(survey, who.Stations)
+	for until := time.Now().Add(epochTimeout); len(lagging) > 0 && time.Now().Before(until); lagging = laggingVoters(survey, who.Stations) {
 		time.Sleep(time.Second)
 		if survey, err = op.Survey(ctx, who); err != nil {
 			return err
@@ -105,13 +109,13 @@ func (c recoverCmd) Run(ctx context.Context, to console) error {
 }
 
 // laggingVoters returns the named voters that are in an older epoch than the others, or do not answer.
-func (c recoverCmd) laggingVoters(s node.Survey) (lagging []string) {
+func laggingVoters(s node.Survey, voters []alerts.StationID) (lagging []string) {
 	epochs, last := map[alerts.StationID]uint64{}, uint64(0)
 	for _, at := range s.Replicas {
 		epochs[at.Station] = at.Epoch
 		last = max(last, at.Epoch)
 	}
-	for _, v := range c.Voters {
+	for _, v := range voters {
 		if epochs[v] < last {
 			lagging = append(lagging, string(v))
 		}

@@ -49,7 +49,7 @@ func TestRecoverAfterTwoOfThreeVotersAreKilled(t *testing.T) {
 		raise()
 	}
 	dir := s.stations[survivor].Dir
-	voters := survivor + ",zhangyong"
+	voters := survivor + ",张永村"
 	until(t, 20*time.Second, "no leader is known", func() bool { return s.mesh(survivor).Cells[0].Leader == "" })
 	resp, err := http.Post(s.url(survivor)+"/control/recover", "application/json", strings.NewReader(`{"cell":"","stations":["`+survivor+`"]}`))
 	if err != nil || resp.StatusCode != http.StatusForbidden {

@@ -182,11 +182,11 @@ func (c rulesHearCmd) Run(ctx context.Context, to console) (err error) {
 		return err
 	}
 	var form api.RulesForm
-	var stations struct{ Stations, Planned []api.StationInfo }
 	if err := at.post(ctx, "/v1/rules/form", api.RulesFormRequest{Text: ask.Text}, &form); err != nil {
 		return err
 	}
-	if err := at.get(ctx, "/v1/stations", &stations); err != nil {
+	stations, err := fetchStations(ctx, at.get)
+	if err != nil {
 		return err
 	}
 	category, err := ruleRow(slices.DeleteFunc(form.Rows, func(r api.RuleRow) bool { return r.Section != "categories" }), c.Category)
@@ -194,7 +194,7 @@ func (c rulesHearCmd) Run(ctx context.Context, to console) (err error) {
 		return err
 	}
 	ask.Category = category.ID
-	if ask.Station, ask.Grid, err = placeNamed(c.Place, append(stations.Stations, stations.Planned...), form.Choices["grids"]); err != nil {
+	if ask.Station, ask.Grid, err = placeNamed(c.Place, stations, form.Choices["grids"]); err != nil {
 		return err
 	}
 	var answer api.HearingResponse
@@ -205,17 +205,12 @@ func (c rulesHearCmd) Run(ctx context.Context, to console) (err error) {
 }
 
 // placeNamed prefers a station to a grid of the same name.
-func placeNamed(typed string, stations []api.StationInfo, grids []alerts.Coded) (alerts.StationID, string, error) {
-	stations = slices.DeleteFunc(stations, func(s api.StationInfo) bool {
-		return string(s.ID) != typed && s.Name != typed && s.Township+s.Name != typed
-	})
+func placeNamed(typed string, stations stationList, grids []alerts.Coded) (alerts.StationID, string, error) {
 	grids = slices.DeleteFunc(grids, func(g alerts.Coded) bool { return g.ID != typed && g.Name.Zh != typed })
-	switch {
-	case len(stations) == 1:
-		return stations[0].ID, "", nil
-	case len(stations) > 1:
-		return "", "", alerts.Mistakef("有 %d 处都叫“%s”：请在前面加上乡镇，如 %s", "%d places are called %q: put the township before it, as in %s",
-			len(stations), typed, stations[0].Township+stations[0].Name)
+	switch found := stations.matches(typed); {
+	case len(found) > 0 && (len(grids) != 1 || found[0].Name != typed+"站"): // a grid's own name goes before a village's short one
+		s, err := stations.find(typed)
+		return s.ID, "", err
 	case len(grids) == 1:
 		return "", grids[0].ID, nil
 	}

@@ -33,8 +33,14 @@ type stationsListCmd struct {
 }
 
 func (c stationsListCmd) Run(ctx context.Context, to console) error {
-	_, all, err := c.stations(ctx)
+	ctx, cancel := context.WithTimeout(ctx, peopleTimeout)
+	defer cancel()
+	at, err := c.signIn(ctx)
 	if err != nil {
+		return err
+	}
+	var all api.StationsResponse
+	if err := at.get(ctx, "/v1/stations", &all); err != nil {
 		return err
 	}
 	rows := [][]string{{say("编号", "id"), say("名称", "name"), say("乡镇", "township"), say("类型", "kind"), say("位置", "place"), say("设备", "box")}}
@@ -51,15 +57,6 @@ func (c stationsListCmd) Run(ctx context.Context, to console) error {
 		rows = append(rows, []string{string(s.ID), s.Name, s.Township, inLanguage(s.Kind.Name()), place, box})
 	}
 	return c.print(to, all, func() { table(to.out, rows) })
-}
-
-func (b sessionFlags) stations(ctx context.Context) (at *remote, all api.StationsResponse, err error) {
-	ctx, cancel := context.WithTimeout(ctx, peopleTimeout)
-	defer cancel()
-	if at, err = b.signIn(ctx); err == nil {
-		err = at.get(ctx, "/v1/stations", &all)
-	}
-	return at, all, err
 }
 
 type datumFlag struct {
@@ -118,9 +115,12 @@ func (c stationsRemoveCmd) Run(ctx context.Context, to console) error {
 }
 
 func (b sessionFlags) changeStation(ctx context.Context, to console, losses lossFlags, change api.ChangeStationRequest) error {
-	at, all, err := b.stations(ctx)
-	if err == nil && change.Do != api.AddStation {
-		change.Station, err = stationNamed(slices.Concat(all.Stations, all.Planned), string(change.Station))
+	var at *remote
+	var err error
+	if change.Do == api.AddStation {
+		at, err = b.signIn(ctx)
+	} else {
+		at, change.Station, err = b.signInFor(ctx, string(change.Station))
 	}
 	if err != nil {
 		return err
@@ -155,31 +155,6 @@ func (b sessionFlags) changeStation(ctx context.Context, to console, losses loss
 		}
 	}
 	return err
-}
-
-// stationNamed returns the one station with this id or name. An error names a few that are like it.
-func stationNamed(all []api.StationView, text string) (alerts.StationID, error) {
-	var found alerts.StationID
-	var named, like []string
-	for _, s := range all {
-		switch line := fmt.Sprintf("%s (%s%s)", s.ID, s.Township, s.Name); {
-		case string(s.ID) == text:
-			return s.ID, nil
-		case s.Name == text || s.Township+s.Name == text:
-			found, named = s.ID, append(named, line)
-		case strings.Contains(s.Name, fmt.Sprintf("%.2s", text)) || strings.HasPrefix(string(s.ID), fmt.Sprintf("%.3s", text)):
-			like = append(like, line)
-		}
-	}
-	switch {
-	case len(named) == 1:
-		return found, nil
-	case len(named) > 1:
-		return "", alerts.Mistakef("有几个都叫“%s”，请改用编号：%s", "several are called %s; give the id: %s", text, alerts.SomeStations(named))
-	case len(like) > 0:
-		return "", alerts.Mistakef("没有叫“%s”的村庄站点。相近的有：%s", "there is no village or station %s; similar names are %s", text, alerts.SomeStations(like))
-	}
-	return "", alerts.Mistakef("没有叫“%s”的村庄站点。hive stations 会列出全部。", "there is no village or station %s; hive stations lists them", text)
 }
 
 type stationsImportCmd struct {

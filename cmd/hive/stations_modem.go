@@ -33,11 +33,7 @@ unless all steps were taken and none failed. A real alarm ends the test.`
 }
 
 func (c stationsTestModemCmd) Run(ctx context.Context, to console) error {
-	at, all, err := c.stations(ctx)
-	if err != nil {
-		return err
-	}
-	station, err := stationNamed(all.Stations, c.Station)
+	at, station, err := c.signInFor(ctx, c.Station)
 	if err != nil {
 		return err
 	}

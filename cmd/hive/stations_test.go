@@ -19,13 +19,30 @@ func TestAStationIsNamedAmongHundreds(t *testing.T) {
 	for k := range 400 {
 		all = append(all, api.StationView{ID: alerts.StationID(fmt.Sprint(131023101000 + k)), Name: fmt.Sprintf("虹光%d村", k)})
 	}
-	if id, err := stationNamed(all, "曹家务乡董家务村"); id != "b" {
-		t.Errorf("by township and name: %q, %v", id, err)
+	list := stationList{all: all}
+	if s, err := list.find("曹家务乡董家务村"); s.ID != "b" {
+		t.Errorf("by township and name: %q, %v", s.ID, err)
 	}
 	for text, want := range map[string]string{"董家务村": "a (韩村镇董家务村)", "虹光居委会": "131023101000 (虹光0村)"} {
-		if _, err := stationNamed(all, text); err == nil || !strings.Contains(err.Error(), want) || len(err.Error()) > 400 {
+		if _, err := list.find(text); err == nil || !strings.Contains(err.Error(), want) || len(err.Error()) > 400 {
 			t.Errorf("%s: %v", text, err)
 		}
+	}
+}
+
+// hive recover refused dongcun and 东村站 once the box was dongcun-3.
+func TestAVillageKeepsItsNamesWhenItsBoxIsReplaced(t *testing.T) {
+	list := stationList{
+		all:      []api.StationView{{ID: "dongcun-3", Name: "东村站", Township: "联合镇"}, {ID: "a", Name: "西村站"}, {ID: "b", Name: "西村站"}},
+		replaced: map[alerts.StationID]alerts.StationID{"dongcun": "dongcun-3", "dongcun-2": "dongcun-3"},
+	}
+	for _, text := range []string{"dongcun-3", "dongcun-2", "dongcun", "东村站", "东村", "联合镇东村"} {
+		if ids, err := list.ids([]string{text, "left"}); !cmp.Equal(ids, []alerts.StationID{"dongcun-3", "left"}) {
+			t.Errorf("%s: %v, %v", text, ids, err)
+		}
+	}
+	if _, err := list.ids([]string{"西村"}); err == nil || !strings.Contains(err.Error(), "a (西村站), b (西村站)") {
+		t.Errorf("a name that fits two: %v", err)
 	}
 }
 

@@ -21,7 +21,7 @@ type tokenCmd struct {
 	orConfig
 	Addr     []string      `help:"Mesh addresses at which the new station reaches the station in --dir, or any post or centre. The default is that station's advertise or mesh address, or the addresses of its relays." placeholder:"HOST:PORT,…"`
 	Life     time.Duration `default:"24h" help:"How long the token is valid."`
-	Replaces string        `help:"Id or name of a station whose disk is lost. The new station replaces it and gets a new id." placeholder:"STATION"`
+	Replaces string        `help:"Id or name of a station whose disk is lost. The new station replaces it: it gets a new id, and keeps the address." placeholder:"STATION"`
 }
 
 func (tokenCmd) Help() string {
@@ -87,10 +87,8 @@ func (c tokenCmd) currentCell(ctx context.Context, at string, township string) a
 }
 
 // withListed adds to the county file the villages and stations that the running station lists, and returns them all.
-func withListed(ctx context.Context, at string, data *node.CountyFile) (_ *node.CountyFile, all []api.StationView) {
-	var running api.StationsResponse
-	_ = local.Client(at).Get(ctx, "/v1/stations", &running) // if it does not run, the file has to do
-	all = slices.Concat(running.Stations, running.Planned)
+func withListed(running stationList, data *node.CountyFile) (*node.CountyFile, stationList) {
+	all := running.all
 	for _, s := range data.Stations {
 		if !slices.ContainsFunc(all, func(v api.StationView) bool { return v.ID == s.ID }) {
 			all = append(all, api.StationView{ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Place: &s.Place})
@@ -101,7 +99,7 @@ func withListed(ctx context.Context, at string, data *node.CountyFile) (_ *node.
 		own, _ := data.Station(s.ID)
 		list[k] = alerts.ListedStation{ID: s.ID, Name: s.Name, Kind: s.Kind, Township: s.Township, Place: s.Place, Cell: cmp.Or(own.Cell, s.Cell)}
 	}
-	return data.WithStations(list), all
+	return data.WithStations(list), stationList{all, running.replaced}
 }
 
 func (c tokenCmd) Run(ctx context.Context, to console) error {
@@ -113,21 +111,22 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
+	running, _ := stationsAt(ctx, c.Dir) // if it does not run, the file has to do
 	if c.Replaces != "" {
 		id, _, err := boxNamed(ctx, c.Dir, c.Replaces)
 		if err != nil {
 			return err
 		}
-		c.Replaces = string(id)
+		c.Replaces = string(cmp.Or(running.replaced[id], id))
 	}
-	data, all := withListed(ctx, cfg.HTTP, data)
+	data, all := withListed(running, data)
 	if c.Station != "" && c.Name == "" && c.Replaces == "" {
-		id, err := stationNamed(all, c.Station)
+		s, err := all.find(c.Station)
 		if err != nil {
 			return alerts.Mistakef("%v\n如果是新的村庄站点：请先运行本站，并在 /admin 的“村庄网格”里添加它；或者写上 --name 和 --kind。",
 				"%v\nfor a new one, run this station and add it with hive stations add, or give --name and --kind", err)
 		}
-		c.Station = string(id)
+		c.Station = string(s.ID)
 	}
 	who, err := c.newIdentity(data)
 	if err != nil {
@@ -150,6 +149,9 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 	if c.Replaces != "" {
 		announceChangeFrom(c.Dir, to)
 		notified, err := node.Replace(ctx, c.Dir, alerts.StationID(c.Replaces))
+		if err == nil {
+			err = asStationUser(c.Dir, func() error { return node.MarkReplacing(c.Dir, token, alerts.StationID(c.Replaces)) })
+		}
 		if err != nil {
 			return err
 		}

@@ -94,12 +94,22 @@ func (c upgradeUploadCmd) Run(ctx context.Context, to console) error {
 
 type upgradeStartCmd struct {
 	sessionFlags `embed:""`
-	Hold         bool               `help:"Do not upgrade the remaining stations until you run 'hive upgrade rest'."`
-	First        []alerts.StationID `arg:"" name:"station" help:"Ids of the stations to upgrade first."`
+	Hold         bool     `help:"Do not upgrade the remaining stations until you run 'hive upgrade rest'."`
+	First        []string `arg:"" name:"station" help:"The stations to upgrade first, by id or name."`
 }
 
 func (c upgradeStartCmd) Run(ctx context.Context, to console) error {
-	return c.orderUpgrade(ctx, to, api.UpgradeOrder{Order: alerts.RolloutStart, First: c.First, Hold: c.Hold})
+	at, err := c.open()
+	if err != nil {
+		return err
+	}
+	asking, cancel := context.WithTimeout(ctx, peopleTimeout)
+	defer cancel()
+	first, err := at.stationIDs(asking, c.First)
+	if err != nil {
+		return err
+	}
+	return c.orderUpgrade(ctx, to, api.UpgradeOrder{Order: alerts.RolloutStart, First: first, Hold: c.Hold})
 }
 
 type upgradeRestCmd struct {

@@ -35,18 +35,17 @@ func (v vocabulary) parseRole(text string) (alerts.Role, error) {
 	return "", alerts.Mistakef("没有角色“%s”，可选的有：%s", "there is no role %q; there are %s", text, listed(known))
 }
 
-// choice is a station, area, skill or category, which people name by id or name.
+// choice is an area, skill or category, which people name by id or name.
 type choice struct{ id, name, township string }
 
 // The kinds of choice.
 var (
-	aStation  = alerts.Text{Zh: "村或站点", En: "station"}
 	anArea    = alerts.Text{Zh: "区域", En: "area"}
 	aSkill    = alerts.Text{Zh: "技能", En: "skill"}
 	aCategory = alerts.Text{Zh: "类别", En: "category"}
 )
 
-// lookUp finds one of several by id, or by a name that only one has. A station's township may stand before its name.
+// lookUp finds one of several by id, or by a name that only one has. The area above an area may stand before its name.
 func lookUp(what alerts.Text, text string, all []choice) (string, error) {
 	var same, apart, known []string
 	for _, x := range all {
@@ -77,18 +76,15 @@ const maxListedChoices = 12
 
 // vocabulary holds the stations, areas, skills, categories and roles of the county's own that a command may name.
 type vocabulary struct {
-	stations, areas, skills, categories []choice
-	roles                               *alerts.Rules // only its Roles
+	stations                  stationList
+	areas, skills, categories []choice
+	roles                     *alerts.Rules // only its Roles
 }
 
 // vocabulary fetches them.
 func (c *remote) vocabulary(ctx context.Context) (v vocabulary, err error) {
-	var stations api.StationsResponse
-	if err := c.get(ctx, "/v1/stations", &stations); err != nil {
+	if v.stations, err = fetchStations(ctx, c.get); err != nil {
 		return v, err
-	}
-	for _, s := range slices.Concat(stations.Stations, stations.Planned) {
-		v.stations = append(v.stations, choice{string(s.ID), s.Name, s.Township})
 	}
 	var territory api.ConfigView
 	if err := c.get(ctx, "/v1/territory", &territory); err != nil {

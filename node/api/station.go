@@ -116,4 +116,6 @@ type MergeCellRequest struct {
 type StationsResponse struct {
 	Stations []StationView `json:"stations"`
 	Planned  []StationView `json:"planned,omitempty" doc:"villages and stations that have no box yet; they can be people's homes"`
+
+	Replaced map[alerts.StationID]alerts.StationID `json:"replaced,omitempty" doc:"for the id of each replaced box, the box that its place has now"`
 }

@@ -45,7 +45,7 @@ func serverOfPeople(n int) (s *peopleServer, some []string) {
 		}
 	}
 	return &peopleServer{
-		county: c, registry: c, homes: homes{c, func() []api.StationInfo { return villages }},
+		county: c, registry: c, homes: homes{c, func() []api.StationInfo { return villages }, nil},
 		named: func(name string) []alerts.Person { return c.byName[name] },
 	}, some
 }

@@ -79,11 +79,12 @@ type Config struct {
 	Lists        Lists        // nil: no list can be imported here
 	PeopleTables PeopleTables // nil: people cannot be exported here
 
-	StationList StationList              // nil: villages and stations cannot be changed here
-	Pairing     Pairing                  // nil: no box can be paired here
-	Retirements retirements              // nil: no box can be replaced or expelled here
-	CountyTitle string                   // the county's name as people write it; may be empty
-	Planned     func() []api.StationInfo // the villages and stations that have no box; nil: there are none
+	StationList StationList                                  // nil: villages and stations cannot be changed here
+	Pairing     Pairing                                      // nil: no box can be paired here
+	Retirements retirements                                  // nil: no box can be replaced or expelled here
+	CountyTitle string                                       // the county's name as people write it; may be empty
+	Planned     func() []api.StationInfo                     // the villages and stations that have no box; nil: there are none
+	Replaced    func() map[alerts.StationID]alerts.StationID // the present box for each replaced one; nil: there are none
 }
 
 // withDefaults fills in what is nil and has a default.
@@ -138,7 +139,7 @@ func New(cfg Config) *Server {
 
 		mapPreviews: cfg.Previews, accessLog: cfg.AccessLog, factors: cfg.Factors, sources: rightSourcesOf(st), warnings: cfg.Warnings, costs: cfg.Costs,
 
-		homes:    homes{st, cfg.Planned},
+		homes:    homes{st, cfg.Planned, cfg.Replaced},
 		named:    cfg.Named,
 		numbered: cfg.Numbered,
 		views:    disclose.New(st),

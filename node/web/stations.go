@@ -50,13 +50,17 @@ func (s *stationServer) stations(context.Context, *call, *struct{}) (*stationsOu
 	for _, i := range s.homes.withoutBox() {
 		out.Body.Planned = append(out.Body.Planned, disclose.StationView(i, s.clock))
 	}
+	if s.homes.replaced != nil {
+		out.Body.Replaced = s.homes.replaced()
+	}
 	return out, nil
 }
 
 // homes are the villages and stations at which people can be at home, with or without a box.
 type homes struct {
-	members Members
-	planned func() []api.StationInfo // may be nil
+	members  Members
+	planned  func() []api.StationInfo                     // may be nil
+	replaced func() map[alerts.StationID]alerts.StationID // may be nil
 }
 
 func (h homes) withoutBox() []api.StationInfo {

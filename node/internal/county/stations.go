@@ -6,6 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/config"
 )
@@ -57,12 +58,41 @@ func (c *County) CurrentHome(home alerts.StationID) alerts.StationID {
 	now, first := home, c.firstInPlaceOf(home)
 	for _, who := range c.keyring.Stations() { // not peer.Members: events are judged while the cluster is still opening
 		s := who.Station
-		later := cmp.Or(cmp.Compare(len(s), len(now)), cmp.Compare(s, now)) > 0 // village-10 comes after village-9
-		if later && c.firstInPlaceOf(s) == first {
+		if compareInLine(s, now) > 0 && c.firstInPlaceOf(s) == first {
 			now = s
 		}
 	}
 	return now
+}
+
+// Replaced returns the present box for each station that is gone and has a successor.
+func (c *County) Replaced() map[alerts.StationID]alerts.StationID {
+	present := map[alerts.StationID]alerts.StationID{}
+	for _, gone := range c.keyring.Revocations() {
+		if now := c.CurrentHome(gone.Station); now != gone.Station {
+			present[gone.Station] = now
+		}
+	}
+	return present
+}
+
+// Predecessors returns the stations of its own kind that had a station's place before it, the latest first. It need not have
+// joined yet.
+func (c *County) Predecessors(who trust.Who) (before []alerts.StationID) {
+	first := c.firstInPlaceOf(who.Station)
+	for _, gone := range c.keyring.Revocations() {
+		was, _ := c.keyring.Who(gone.Station)
+		if was.Kind == who.Kind && compareInLine(gone.Station, who.Station) < 0 && c.firstInPlaceOf(gone.Station) == first {
+			before = append(before, gone.Station)
+		}
+	}
+	slices.SortFunc(before, func(a, b alerts.StationID) int { return compareInLine(b, a) })
+	return before
+}
+
+// compareInLine orders the stations of one place: village-10 comes after village-9.
+func compareInLine(a, b alerts.StationID) int {
+	return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b))
 }
 
 // firstInPlaceOf returns the station with which a line of successors began: village for village-2 and village-3, unless

@@ -166,10 +166,14 @@ func (c *certificate) problem(pair *tls.Certificate) error {
 
 // name returns the DNS name under which people reach this station: the one that begins with its id, else its id under
 // a wildcard, else the first. Several stations may share a certificate, and a wildcard usually comes with the bare domain.
+// The county's web authority makes a certificate out to the id, and puts the name of the place's first machine first.
 func (c *certificate) name(station string) string {
 	shown := c.shown.Load()
 	if shown == nil || len(shown.Leaf.DNSNames) == 0 {
 		return ""
+	}
+	if shown.Leaf.Subject.CommonName == station {
+		return strings.ToLower(shown.Leaf.DNSNames[0])
 	}
 	for _, want := range []string{station, "*"} {
 		for _, name := range shown.Leaf.DNSNames {

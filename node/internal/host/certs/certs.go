@@ -44,6 +44,9 @@ type Config struct {
 	Wall      func() time.Time // the clock until the cluster is open
 	Roots     *x509.CertPool   // verify an ACME directory's server; nil: the system's
 	Monitor   *monitor.Monitor
+
+	// Predecessors returns the stations whose place a station has taken, the latest first. It is called once the cluster opens.
+	Predecessors func(trust.Who) []alerts.StationID
 }
 
 // Store holds a station's certificates.
@@ -57,6 +60,8 @@ type Store struct {
 	peer      Peer
 	monitor   *monitor.Monitor
 	log       *zap.Logger
+
+	predecessors func(trust.Who) []alerts.StationID
 
 	certificate *certificate
 	acme        *acme.Manager            // nil: the certificate does not come by ACME
@@ -72,7 +77,7 @@ type Store struct {
 func New(cfg Config) *Store {
 	st := &Store{
 		cfg: cfg.Station, self: cfg.Self, firstCert: cfg.Cert, addr: cfg.Addr, keyring: cfg.Keyring, authority: cfg.Authority,
-		monitor: cfg.Monitor, log: cfg.Monitor.Log(),
+		monitor: cfg.Monitor, log: cfg.Monitor.Log(), predecessors: cfg.Predecessors,
 	}
 	st.ctx, st.cancel = context.WithCancel(context.Background())
 	st.certificate = newCertificate(st.cfg, cfg.Wall, st.log)

@@ -49,6 +49,7 @@ func TestAStationStartsWithoutACertificateAndGetsOneFromTheCounty(t *testing.T) 
 			k := New(Config{
 				Station: config.Station{Dir: t.TempDir(), HTTP: "0.0.0.0:443"}, Self: self.Who, Cert: self.Cert, Addr: &net.TCPAddr{Port: 443},
 				Keyring: must(trust.NewKeyring(authority.Root, "")), Authority: has, Wall: time.Now, Monitor: monitor.New(id, zap.NewNop()),
+				Predecessors: func(trust.Who) []alerts.StationID { return nil },
 			})
 			k.SetPeer(peer)
 			return k

@@ -64,8 +64,8 @@ func (st *Store) IssueDate() (time.Time, error) {
 	return st.peer.Now(), nil
 }
 
-// issueCertificate answers a certificate request with the certificate file stored for that station, else with one
-// signed by the county's web authority.
+// issueCertificate answers a certificate request with the certificate file stored for that station or one that it replaced,
+// else with one signed by the county's web authority.
 func (st *Store) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) (reply trust.WebCertResponse) {
 	if ask.Identity {
 		return st.issueIdentity(s)
@@ -84,20 +84,28 @@ func (st *Store) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) 
 	if len(ask.Request) == 0 {
 		return reply
 	}
+	who, _ := st.keyring.Who(s)
+	who.Station = s
+	replaced := st.replacedBy(who, "")
 	pair, err := st.storedCertificateFor(s)
+	for _, old := range slices.Backward(replaced) {
+		if errors.Is(err, errNoCertificateForStation) {
+			pair, err = st.storedCertificateFor(old)
+		}
+	}
 	switch {
 	case err == nil && bytes.Equal(pair.Certificate[0], ask.Leaf):
 		return reply
 	case err == nil:
 		reply.Chain = pair.Certificate
 		reply.Key, err = x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
-	case web != nil && web.IsCurrent(s, ask.Leaf, st.peer.Now()):
+	case web != nil && web.IsCurrent(s, ask.Leaf, st.peer.Now(), replaced...):
 		return reply
 	case web != nil:
 		var leaf []byte
 		var now time.Time
 		if now, err = st.IssueDate(); err == nil {
-			leaf, err = web.Sign(s, ask.Request, now)
+			leaf, err = web.Sign(s, ask.Request, now, replaced...)
 		}
 		reply.Chain = [][]byte{leaf, web.Root.Raw} // with the root, so that people can inspect it
 	}
@@ -129,9 +137,7 @@ func (st *Store) storedCertificateFor(s alerts.StationID) (tls.Certificate, erro
 }
 
 // AsksTheCounty reports whether people reach this station over the network without a configured certificate.
-func (st *Store) AsksTheCounty() bool {
-	return st.cfg.Certificate.Cert == "" && st.cfg.Certificate.ACME == "" && !config.IsLoopback(st.cfg.HTTP)
-}
+func (st *Store) AsksTheCounty() bool { return st.cfg.AsksTheCounty() }
 
 // keepCertificateNew requests this station's certificate and the web authority's root periodically until ctx ends.
 func (st *Store) keepCertificateNew(ctx context.Context) {
@@ -153,6 +159,9 @@ func (st *Store) keepCertificateNew(ctx context.Context) {
 		} else {
 			st.certificate.setCountyErr(nil)
 			wait, failures = certificateRefresh, 0
+			if shown := st.certificate.shown.Load(); st.AsksTheCounty() && shown != nil && st.certificate.problem(shown) != nil {
+				wait = backoff.Longest // the issuer may be upgraded, or learn whose place this station has
+			}
 		}
 		wait += mrand.N(wait / 4)
 	}

@@ -41,6 +41,11 @@ func (c Station) checkWeb() (errs []error) {
 	return errs
 }
 
+// AsksTheCounty reports whether people reach the station over the network without a configured certificate.
+func (c Station) AsksTheCounty() bool {
+	return c.Certificate.Cert == "" && c.Certificate.ACME == "" && !IsLoopback(c.HTTP)
+}
+
 // checkURL refuses a URL that cannot be a station's public address.
 func checkURL(raw string) error {
 	u, err := url.Parse(raw)

@@ -8374,6 +8374,12 @@ export interface StationsResponse {
    * villages and stations that have no box yet; they can be people's homes
    */
   planned?: StationView[];
+  /**
+   * for the id of each replaced box, the box that its place has now
+   */
+  replaced?: {
+    [k: string]: string;
+  };
   stations: StationView[];
 }
 export interface Street {

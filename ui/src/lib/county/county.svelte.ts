@@ -86,6 +86,8 @@ export class County {
   planned = $state.raw<StationInfo[]>(readJSON(device, plannedKey, []));
   /** Every village and station, with or without a box. */
   readonly homes = $derived([...this.stations, ...this.planned]);
+  /** Boxes that have left since `planned` was loaded; their old reports still need a name. */
+  #departed = $state.raw<StationInfo[]>([]);
   readonly basemap = new BaseMap();
   categories = $state<Category[]>([]);
   skills = $state<Coded[]>([]);
@@ -241,6 +243,7 @@ export class County {
     // A slow answer may be older than a frame, and no further frame comes until the next change.
     if (before === this.#stationFrames) this.#setStations(stations);
     this.planned = planned;
+    if (before === this.#stationFrames) this.#departed = [];
     writeJSON(device, plannedKey, planned);
   }
 
@@ -407,7 +410,7 @@ export class County {
   readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
 
   stationName(id: string): string {
-    return stationName(this.homes, id);
+    return stationName(this.#departed.length ? [...this.homes, ...this.#departed] : this.homes, id);
   }
 
   stationOf(id: string | undefined): StationInfo | undefined {
@@ -424,6 +427,9 @@ export class County {
   }
 
   #setStations(stations: StationInfo[]): void {
+    const present = new Set(stations.map((s) => s.id));
+    const left = this.stations.filter((s) => !present.has(s.id));
+    if (left.length) this.#departed = [...left, ...this.#departed];
     this.stations = stations;
     writeJSON(device, stationsKey, stations);
   }

@@ -13,3 +13,10 @@ it('keeps the stations of a frame that has overtaken a request', async () => {
   await county.loadStations(station);
   expect(county.stations).toEqual(post(true));
 });
+
+it('names an expelled box before the list of villages is loaded again', () => {
+  const county = new County();
+  county.receive({ type: 'stations', stations: [{ id: 'dongcun', name: '东村站' } as StationInfo] });
+  county.receive({ type: 'stations', stations: [] });
+  expect([county.stationName('dongcun'), county.homes]).toEqual(['东村站', []]);
+});
