@@ -217,7 +217,7 @@ func (s seats) repair() []act {
 		s.office.example("backup", "age --decrypt"),
 		s.office.does("test -s snapshot.hive -a -s backup.json"),
 		s.centre.does("echo '" + password + "' >passphrase.txt"),
-		s.centre.example("repair", "hive authority export"),
+		s.centre.does("hive snapshot save snapshot.hive && hive authority export --to authority.key --passphrase-file passphrase.txt && hive erase --json >erasures.json"),
 		s.centre.does("cp snapshot.hive authority.key erasures.json passphrase.txt " + stickDir),
 
 		s.centre.newMachine(), s.centre.does(install),
