@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -17,10 +16,17 @@ const helpNameWidth = 26
 
 // printHelp answers --help. Kong's own printer has English headings and breaks lines only at blanks.
 func printHelp(options kong.HelpOptions, k *kong.Context) error {
-	if !readsChinese() {
+	h, command := helpPrinter{out: k.Stdout}, k.Selected()
+	if readsChinese() {
+		h.words = zhhelp.Load()
+	}
+	switch {
+	case command == nil:
+		h.overview(k.Model.Node)
+		return nil
+	case !readsChinese():
 		return kong.DefaultHelpPrinter(options, k)
 	}
-	h, command := chineseHelp{k.Stdout, zhhelp.Load()}, cmp.Or(k.Selected(), k.Model.Node)
 	usage := strings.NewReplacer("<command>", "<命令>", "[flags]", "[选项]").Replace(command.Summary())
 	fmt.Fprintln(h.out, "用法：hive", strings.TrimSpace(usage))
 	h.prose(command.Help)
@@ -44,8 +50,8 @@ func printHelp(options kong.HelpOptions, k *kong.Context) error {
 	return nil
 }
 
-// chineseHelp prints English help in Chinese.
-type chineseHelp struct {
+// helpPrinter prints English help, translated by words if it has any.
+type helpPrinter struct {
 	out   io.Writer
 	words zhhelp.Catalogue
 }
@@ -57,7 +63,7 @@ type helpItem struct {
 }
 
 // prose wraps paragraphs, except indented examples, which people copy.
-func (h chineseHelp) prose(text string) {
+func (h helpPrinter) prose(text string) {
 	for _, p := range h.words.Translate(text) {
 		fmt.Fprintln(h.out)
 		if strings.HasPrefix(p, " ") {
@@ -68,7 +74,7 @@ func (h chineseHelp) prose(text string) {
 	}
 }
 
-func (h chineseHelp) list(title string, items []helpItem) {
+func (h helpPrinter) list(title string, items []helpItem) {
 	if len(items) == 0 {
 		return
 	}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -71,6 +72,27 @@ func TestChineseHelpFitsATerminal(t *testing.T) {
 		for line := range strings.SplitSeq(out, "\n") {
 			if columns(line) > topWidth && !example.MatchString(line) || badBreak.MatchString(line) {
 				t.Errorf("%s is badly wrapped: %s", c.FullPath(), line)
+			}
+		}
+	}
+}
+
+func TestTheOverviewExplainsTheTechniciansCommandsAndNamesAllOthers(t *testing.T) {
+	app := shownCommands()[0]
+	for _, g := range slices.Concat(tasks, otherCommands) {
+		for _, path := range g.commands {
+			commandAt(app, path) // panics if it is gone
+		}
+	}
+	for locale, says := range map[string][2]string{"C": {"Restore a lost station", "Play a scenario"}, "zh_CN.UTF-8": {"用备份恢复", "演示一个场景"}} {
+		t.Setenv("LC_ALL", locale)
+		out, err := hive(t, "--help")
+		if err != nil || !strings.Contains(out, says[0]) || strings.Contains(out, says[1]) {
+			t.Errorf("%v:\n%s", err, out)
+		}
+		for _, c := range app.Children {
+			if named := regexp.MustCompile(`(?m)(^  |, )` + c.Name + `(,|  |$)`).MatchString(out); named == c.Hidden {
+				t.Errorf("%s: %s is named: %v; each command belongs to one group of help_overview.go", locale, c.Name, named)
 			}
 		}
 	}

@@ -49,7 +49,8 @@ func TestCommandsThatNeedNoCounty(t *testing.T) {
 		err  string // in the error; empty: none
 	}{
 		{nil, "hive demo", ""},
-		{[]string{"--help"}, "Play a scenario", ""},
+		{[]string{"--help"}, "Restore a lost station", ""},
+		{[]string{"replay", "--help"}, "Play a scenario", ""},
 		{[]string{"init", "--help"}, "--voters", ""},
 		{[]string{"rules", "explain", "--file", "../../configs/rules.yaml"}, "domestic_violence  家庭暴力        posts (sealed)      10 years", ""},
 		{[]string{"rules", "explain", "--file", "../../configs/rules.yaml", "dispute"}, "mediator            report      report         card", ""},
@@ -57,7 +58,7 @@ func TestCommandsThatNeedNoCounty(t *testing.T) {
 		{[]string{"rules", "explain", "--file", "../../configs/rules.yaml", "quarrel"}, "", `no category "quarrel"; there are abduction, `},
 		{[]string{"version"}, "hive ", ""},
 		{[]string{"nonsense"}, "", "hive --help"},
-		{[]string{"help"}, "Play a scenario", ""},
+		{[]string{"help"}, "Restore a lost station", ""},
 		{[]string{"help", "init"}, "--voters", ""},
 		{[]string{"raise", "fire"}, "", "hive matters raise"},
 		{[]string{"matters", "--token", "any", "--url", "http://127.0.0.1:1"}, "", "does a station run there?"},

@@ -141,7 +141,7 @@ To run the shipped demo county on one machine, with each station in its own term
 If --station is an id from the demo county and --county is not given, the new county gets the demo's stations and territory.
 With --demo it also gets the demo's people.
 
-The authority that signs every station is stored in DIR/authority. Keep a copy in a safe place (hive authority export).`
+The authority that signs every station is stored in DIR/authority. Backups include it: set them up with hive backup setup.`
 }
 
 func (c initCmd) Run(to console) error {

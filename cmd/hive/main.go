@@ -26,11 +26,7 @@ import (
 
 const about = `Alerts for a county's villages, posts and enterprises: raised at any station, heard at the others.
 
-    hive demo                 run five stations on this machine; try this first
-    hive init, hive serve     create your own county and run its first station
-    hive token                at the first station, create a token for the next one
-    hive join, hive serve     at the next station, join with that token and run it
-    hive preparation          instead of tokens, print one file for all boxes, then pair each by code
+    hive demo    run five stations on this machine; try this first
 
 Where the package is installed, commands use its station in /var/lib/hive unless you name another.
 Run hive COMMAND --help for details of a command.`

@@ -24,7 +24,7 @@ type snapshotCmd struct {
 }
 
 // noKeysNote is printed with every snapshot, which must not be mistaken for a backup of the keys.
-const noKeysNote = "No key is inside: neither the station's, nor the authority's (hive authority export), nor the gossip key."
+const noKeysNote = "No key is inside: neither the station's, nor the authority's, nor the gossip key. To back up a county, use hive backup."
 
 type saveCmd struct {
 	Dir string `station:"" help:"Directory of the station, running or stopped." placeholder:"DIR"`
@@ -73,7 +73,7 @@ func (c saveCmd) Run(ctx context.Context, to console) (err error) {
 	if err := syncDir(filepath.Dir(c.File)); err != nil {
 		return err
 	}
-	fmt.Fprintln(to.out, say("%[1]s 已保存并通过检查。里面没有任何密钥：没有站点的密钥、根密钥（hive authority export）和通信密钥。\n", "%s is saved and checked. %s\n", c.File, noKeysNote))
+	fmt.Fprintln(to.out, say("%[1]s 已保存并通过检查。里面没有任何密钥：没有站点的密钥、根密钥和通信密钥。备份请用 hive backup。\n", "%s is saved and checked. %s\n", c.File, noKeysNote))
 	printSnapshot(to.out, report)
 	return nil
 }
