@@ -136,7 +136,7 @@ func (n *Node) newRooms(env Environment) {
 		Peer: peer, County: n.county, Door: n.door, Monitor: n.monitor,
 	})
 	n.rollout = rollout.New(rollout.Config{
-		Self: self.Station, Box: env.Box, Records: peer, Mesh: peer, County: n.county, View: n.view, Door: n.door, Monitor: n.monitor,
+		Self: self.Station, Box: env.Box, Records: peer, Mesh: peer, County: n.county, Guard: n.guard(), Door: n.door, Monitor: n.monitor,
 		Drain:   func(ctx context.Context, wait time.Duration) { n.Drain(ctx, DrainRequest{Wait: wait}) },
 		Undrain: func() { n.Drain(context.Background(), DrainRequest{Undo: true}) },
 	})

@@ -104,6 +104,11 @@ func (n *Node) withControl(public http.Handler) (http.Handler, error) {
 	handle("POST /control/inputs", func(w http.ResponseWriter, r *http.Request) error {
 		return handleJSON(w, r, func(_ context.Context, s alerts.StationID) ([]string, error) { return n.InputsAt(s), nil })
 	})
+	handle("POST /control/open", func(w http.ResponseWriter, r *http.Request) error {
+		return handleJSON(w, r, func(_ context.Context, s alerts.StationID) ([]alerts.Text, error) {
+			return n.guard().At(s).Words(), nil
+		})
+	})
 	handle("POST /control/unrung", func(w http.ResponseWriter, r *http.Request) error { return handleJSON(w, r, n.unrungWithout) })
 	handle("POST /control/backup", func(w http.ResponseWriter, r *http.Request) error {
 		return handleJSON(w, r, func(ctx context.Context, b BackupRequest) (out backupAnswer, _ error) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"hivemesh/node/internal/fleet/guard"
 	"hivemesh/node/internal/fleet/maintenance"
 	"hivemesh/node/internal/host/devices"
 )
@@ -19,6 +20,10 @@ var ErrRestart = errors.New("restarting on an admin's order")
 // caller must close the station and start it again from that file.
 func (n *Node) AllowRestart(configFile string) { n.maintained.AllowRestart(configFile) }
 
+func (n *Node) guard() guard.Guard {
+	return guard.Guard{Peer: n.peer, Open: n.view.Open, PlaceOf: n.county.PlaceOf}
+}
+
 // newMaintenance makes the room by which admins look into this station and others.
 func (n *Node) newMaintenance() {
 	var reboot maintenance.Reboot
@@ -27,8 +32,8 @@ func (n *Node) newMaintenance() {
 	}
 	n.maintained = maintenance.NewBox(maintenance.BoxConfig{
 		Station: n.cfg, Machine: devices.ThisMachine, Monitor: n.monitor, Person: n.people.Person, Health: n.health.Own, Ready: n.peer.Ready,
-		InAlarm: n.rollout.InAlarm,
-		Reboot:  reboot,
+		Guard:  n.guard(),
+		Reboot: reboot,
 		Restart: func(ctx context.Context) {
 			n.Drain(ctx, DrainRequest{Wait: drainBeforeRestart})
 			select {

@@ -90,7 +90,7 @@ func TestAnAdminLooksIntoABoxBehindNAT(t *testing.T) {
 
 		id, _, _ := m.raise(xinzhuang, scene("abduction", "xinzhuang", "before-restart"))
 		first := m.boxStatus(caojiawu)
-		if !first.Alarm || first.Loudspeaker.Chosen != "" || first.Modem.Chosen != "none" {
+		if !first.Alarm || len(first.Open) != 1 || first.Loudspeaker.Chosen != "" || first.Modem.Chosen != "none" {
 			t.Errorf("the status is %+v", first)
 		}
 		admin := m.signIn(post, map[string]any{"person": "admin-yu"})

@@ -78,6 +78,12 @@ func (o Operator) InputsAt(ctx context.Context, s alerts.StationID) (names []str
 	return names, err
 }
 
+// OpenAt says what is open at a station ("": the one that is asked), for whoever is about to stop it. It is empty if nothing is.
+func (o Operator) OpenAt(ctx context.Context, s alerts.StationID) (open []alerts.Text, err error) {
+	err = o.ask(ctx, "/control/open", s, &open)
+	return open, err
+}
+
 // Snapshot streams a snapshot of the station's data. Check it with InspectSnapshot: if the station stops meanwhile,
 // the stream is incomplete.
 func (o Operator) Snapshot(ctx context.Context) (io.ReadCloser, error) {

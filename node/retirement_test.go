@@ -2,6 +2,7 @@ package node
 
 import (
 	"crypto/ed25519"
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"os"
@@ -13,6 +14,8 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
+	"hivemesh/node/api"
+	"hivemesh/node/internal/fleet/guard"
 	"hivemesh/node/internal/fleet/pairing"
 	"hivemesh/node/internal/host/config"
 )
@@ -118,6 +121,38 @@ func TestNoRetirementCostsACellItsMajority(t *testing.T) {
 		m.stop("centre")
 		page.retires("expel", "e2", "东二", "voters_unknown")
 	}, moveAuthority)
+}
+
+// An admin must not learn from the guard what kind of alarm is open, nor how many are.
+func TestTheGuardTellsEveryAlarmAlikeAndHoldsUpNoExpulsion(t *testing.T) {
+	inSmallCounty(t, []string{post, xinzhuang}, func(m *mesh) {
+		page := stationsPage{m, post, "admin-yu"}
+		open := func() string {
+			time.Sleep(2 * time.Second)
+			var box api.Retirement
+			if err := json.Unmarshal([]byte(page.reads("/v1/stations/xinzhuang/retirement")), &box); err != nil {
+				m.t.Fatal(err)
+			}
+			return fmt.Sprint(box.Open)
+		}
+		m.raise(xinzhuang, scene("dispute", "xinzhuang", "no-alarm"))
+		if got := open(); got != "[]" {
+			m.t.Errorf("without an alarm: %s", got)
+		}
+		m.raise(xinzhuang, scene("domestic_violence", "xinzhuang", "sealed"))
+		sealed := open()
+		m.raise(xinzhuang, scene("fire", "xinzhuang", "public"))
+		if both := open(); both != sealed || !strings.Contains(sealed, guard.AlarmText(0).En) {
+			m.t.Errorf("of a sealed alarm it says %s, and with a fire %s", sealed, both)
+		}
+		m.net.Isolate(xinzhuang)
+		time.Sleep(time.Hour)
+		page.reads("/v1/stations/xinzhuang/retirement", "已 1 小时", "不知道失联后有没有人在那里报警")
+		page.retires("expel", xinzhuang, "辛屯村站", "")
+		if got := open(); got != "[]" {
+			m.t.Errorf("of a box that is out of service: %s", got)
+		}
+	})
 }
 
 func TestRetiringADeadBoxEndsTheMatterOfItsSilence(t *testing.T) {

@@ -20,7 +20,7 @@ const aliveTimeout = 3 * time.Second
 func (n *Node) newRetirement() {
 	n.retirement = retirement.New(retirement.Config{
 		Self: n.identity.Station, Peer: n.peer, Keyring: n.keyring, Keys: n.keys, Authority: n.authority, County: n.county, People: n.people,
-		Door: n.door, Log: n.log.Named("retirement"), Health: n.health.Look, InputsAt: n.InputsAt, Ask: n.pairing.AskToRetire,
+		Door: n.door, Guard: n.guard(), Log: n.log.Named("retirement"), Health: n.health.Look, InputsAt: n.InputsAt, Ask: n.pairing.AskToRetire,
 	})
 }
 

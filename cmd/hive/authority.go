@@ -53,14 +53,14 @@ type exportCmd struct {
 }
 
 func (exportCmd) Help() string {
-	return `Anyone who has this file can admit and expel stations. Encrypt it with a passphrase and keep it in a safe. If the first
-station is lost and there is no copy, the county keeps working but can no longer admit or expel stations.
+	return `Use this to move the authority to another station. Anyone who has the file can admit and expel stations, so encrypt it with
+a passphrase.
 
 Use a passphrase of at least 16 varied characters, such as six random words; a weaker one gets a warning. The encrypted
 file is in the age format (age-encryption.org), so age --decrypt also opens it.
 
-Export again after each hive join and hive expel, because the file also lists the ids in use. Nightly backups (hive backup
-setup) also contain the authority, and stay up to date automatically.`
+The file also lists the ids in use, so each hive join and hive expel outdates it. To back up, use hive backup setup:
+nightly backups contain the authority, and stay up to date automatically.`
 }
 
 func (c exportCmd) Run(to console) error {

@@ -45,6 +45,9 @@ func (c drainCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
+	if !c.Undo {
+		defer warnOfOpen(ctx, to, cfg.Dir, "") // last, so that it follows "can be stopped"
+	}
 	if err := c.print(to, r, func() { c.describe(to, r) }); err != nil || c.Undo || r.Drained() {
 		return err
 	}

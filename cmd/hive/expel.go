@@ -38,6 +38,7 @@ func (c expelCmd) Run(ctx context.Context, to console) error {
 	if err != nil {
 		return err
 	}
+	warnOfOpen(ctx, to, c.Dir, id)
 	if at, err := node.OpenOperator(c.Dir); err == nil {
 		warnOfInputsAt(ctx, to, at, id)
 	}

@@ -40,7 +40,19 @@ func TestExpelAndRotateOnARunningCounty(t *testing.T) {
 	if _, err := hive(t, "expel", "hancun-post", "--dir", home); err == nil || !strings.Contains(err.Error(), "is this station") {
 		t.Errorf("the authority's own station expelled itself: %v", err)
 	}
+	const warned = "WARNING: An alarm nearby is still open"
+	s.ask("POST", s.url("caojiawu-works")+"/v1/alerts", s.signIn("caojiawu-works", map[string]any{"kiosk": true}), map[string]any{"category": "fire"}, new(any))
+	until(t, 20*time.Second, "drain tells of the fire", func() bool {
+		out, _ := hive(t, "drain", "--dir", home, "--wait", "1ms")
+		return strings.Contains(out, warned)
+	})
+	if out, err := hive(t, "drain", "--dir", home, "--undo"); err != nil || strings.Contains(out, warned) {
+		t.Errorf("drain --undo: %q %v", out, err)
+	}
 	out, err := hive(t, "expel", "caojiawu-works", "--dir", home)
+	if !strings.Contains(out, warned) {
+		t.Errorf("expel says nothing of the fire: %q", out)
+	}
 	if err != nil || !strings.Contains(out, "hancun-post") || !strings.Contains(out, "zhangyong") {
 		t.Fatalf("expel: %q %v", out, err)
 	}

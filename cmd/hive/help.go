@@ -22,7 +22,7 @@ func printHelp(options kong.HelpOptions, k *kong.Context) error {
 	}
 	switch {
 	case command == nil:
-		h.overview(k.Model.Node)
+		h.overview(k.Model)
 		return nil
 	case !readsChinese():
 		return kong.DefaultHelpPrinter(options, k)

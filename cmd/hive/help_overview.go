@@ -33,13 +33,13 @@ var otherCommands = []commandGroup{
 }
 
 // overview answers hive --help.
-func (h helpPrinter) overview(app *kong.Node) {
+func (h helpPrinter) overview(app *kong.Application) {
 	fmt.Fprintln(h.out, say("用法：hive <命令>", "Usage: hive <command>"))
 	h.prose(app.Help)
 	for _, task := range tasks {
 		var items []helpItem
 		for _, path := range task.commands {
-			items = append(items, helpItem{name: path, help: commandAt(app, path).Help})
+			items = append(items, helpItem{name: path, help: commandAt(app.Node, path).Help})
 		}
 		h.list(inLanguage(task.title), items)
 	}
@@ -47,6 +47,7 @@ func (h helpPrinter) overview(app *kong.Node) {
 		fmt.Fprintln(h.out, "\n"+inLanguage(group.title))
 		printWrapped(h.out, "  ", strings.Join(group.commands, ", "))
 	}
+	h.list(say("选项：", "Flags:"), []helpItem{{name: app.HelpFlag.String(), help: app.HelpFlag.Help}})
 }
 
 // commandAt returns the command with a path of tasks.

@@ -36,6 +36,9 @@ func (c leaveCmd) Run(ctx context.Context, to console) error {
 	op, err := node.OpenOperator(cfg.Dir)
 	if err == nil {
 		warnOfInputsAt(ctx, to, op, "")
+		if err := confirmOpen(ctx, to, cfg.Dir, ""); err != nil {
+			return err
+		}
 		err = c.leaveRunning(ctx, op, cfg.Dir)
 	}
 	if errors.Is(err, node.ErrNotRunning) { // or one that crashed and left its control file

@@ -117,7 +117,11 @@ func (c tokenCmd) Run(ctx context.Context, to console) error {
 		if err != nil {
 			return err
 		}
-		c.Replaces = string(cmp.Or(running.replaced[id], id))
+		id = cmp.Or(running.replaced[id], id)
+		if err := confirmOpen(ctx, to, c.Dir, id); err != nil {
+			return err
+		}
+		c.Replaces = string(id)
 	}
 	data, all := withListed(running, data)
 	if c.Station != "" && c.Name == "" && c.Replaces == "" {

@@ -10,6 +10,7 @@ type BoxStatus struct {
 	Troubles []Trouble     `json:"troubles"`
 	Warnings []alerts.Text `json:"warnings" doc:"why it is not ready, and those warnings of hive status that name no person"`
 	Alarm    bool          `json:"alarm" doc:"it has a part in an open alarm, which a restart would interrupt there"`
+	Open     []alerts.Text `json:"open,omitempty" doc:"what is open there, for whoever is about to restart it"`
 
 	Reboots bool `json:"reboots,omitempty" doc:"it can restart its whole machine"`
 

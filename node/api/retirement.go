@@ -16,6 +16,7 @@ type Retirement struct {
 	Alive    bool             `json:"alive"`
 	Retired  string           `json:"retired,omitempty" enum:"expelled,replaced,left" doc:"absent: it is in service"`
 	Obstacle *Trouble         `json:"obstacle,omitempty" doc:"why it cannot be retired now"`
+	Open     []alerts.Text    `json:"open,omitempty" doc:"what is open there, or was when it was retired; it is no obstacle"`
 
 	Replace []alerts.Text `json:"replace,omitempty" doc:"what follows if it is replaced or reset"`
 	Expel   []alerts.Text `json:"expel,omitempty" doc:"what follows if it is expelled"`

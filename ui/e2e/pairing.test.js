@@ -47,23 +47,31 @@ async function plugIn() {
   return `http://${at(kioskGap)}/`;
 }
 
+/** Plays an alarm that begins while a confirmation is open, for the one reading before the action. */
+const playAlarm = (admin, reading) =>
+  admin.route(
+    `**/v1/stations/*/${reading}`,
+    async (route) => route.fulfill({ json: { ...(await (await route.fetch()).json()), alarm: true, open: [{ zh: '有报警还没结束', en: '' }] } }),
+    { times: 1 },
+  );
+
 /** The admin reads the box's log and bundle, and gives it a modem, for which it restarts. */
 async function lookInto(admin) {
   const dialog = admin.getByRole('dialog');
   const click = (name) => dialog.getByRole('button', { name, exact: true }).click();
-  const answer = admin.waitForResponse('**/v1/stations/*/status');
   await admin.getByRole('article', { name: '辛屯' }).getByRole('button', { name: '查看设备' }).click();
-  const status = await (await answer).json();
   await dialog.getByRole('tab', { name: '日志' }).click();
   await dialog.getByText('本次启动以来').waitFor();
   const [bundle] = await Promise.all([admin.waitForEvent('download'), click('下载诊断包')]);
   assert.match(bundle.suggestedFilename(), /^hive-debug-.+\.tar\.gz$/);
   await shot(admin, 'box-log');
 
-  // An alarm is played for the one reading before the confirmation.
-  await admin.route('**/v1/stations/*/status', (route) => route.fulfill({ json: { ...status, alarm: true } }), { times: 1 });
   await click('重启');
+  await dialog.getByRole('button', { name: '确认重启' }).waitFor();
+  await playAlarm(admin, 'status');
+  await click('确认重启');
   await dialog.getByRole('alert').getByText('有报警还没结束').waitFor();
+  await dialog.getByRole('button', { name: '仍然重启' }).waitFor();
   await shot(admin, 'box-alarm');
   await click('先不重启');
 
@@ -142,6 +150,11 @@ test('a box is paired by its code, reset, and paired with another village', { ti
   await shot(admin, 'reset');
   assert.deepEqual(await violations(admin, allButColours), []);
   await dialog.getByLabel('来确认').fill(await card.getByRole('heading').innerText());
+  await playAlarm(admin, 'retirement');
+  await click('重置这台设备');
+  await dialog.getByRole('alert').getByText('有报警还没结束').waitFor();
+  await dialog.getByText('还没有执行').waitFor();
+  await shot(admin, 'reset-alarm');
   await click('重置这台设备');
   await dialog.getByRole('button', { name: '配对设备' }).click();
   await card.getByRole('button', { name: '配对', exact: true }).waitFor();

@@ -9,6 +9,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/fleet/guard"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/host/devices"
 	"hivemesh/node/internal/host/monitor"
@@ -25,7 +26,7 @@ type BoxConfig struct {
 	Person  func(alerts.PersonID) (alerts.Person, bool)
 	Health  func() (api.StationReport, []api.Trouble)
 	Ready   func() error
-	InAlarm func() bool
+	Guard   guard.Guard
 	Restart func(context.Context) // called once at most
 	Reboot  Reboot
 }

@@ -13,6 +13,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/fleet/guard"
 	"hivemesh/node/internal/host/meshcall"
 	"hivemesh/node/internal/incident/submit"
 )
@@ -48,6 +49,9 @@ func (o *Office) Status(ctx context.Context, by alerts.Subject, at alerts.Statio
 	b, err := o.read(ctx, by, at, alerts.MaintenanceStatus)
 	if err == nil {
 		err = json.Unmarshal(b, &status)
+	}
+	if status.Open == nil { // an older station says only whether there is an alarm
+		status.Open = guard.Finding{Alarm: status.Alarm}.Words()
 	}
 	return status, err
 }

@@ -85,7 +85,8 @@ func (b *Box) reading(r request, write func(io.Writer) error) (*reading, error) 
 }
 
 func (b *Box) writeStatus(w io.Writer) error {
-	s := api.BoxStatus{Run: b.run, Uptime: int64(time.Since(b.born) / time.Second), Alarm: b.cfg.InAlarm(), Warnings: []alerts.Text{}}
+	open := b.cfg.Guard.At("")
+	s := api.BoxStatus{Run: b.run, Uptime: int64(time.Since(b.born) / time.Second), Alarm: open.Alarm, Open: open.Words(), Warnings: []alerts.Text{}}
 	s.Report, s.Troubles = b.cfg.Health()
 	s.Modem, s.Loudspeaker = b.cfg.Machine.Settings(b.cfg.Station.Notifiers)
 	s.Reboots = b.cfg.Reboot.possible()

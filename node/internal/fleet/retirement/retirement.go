@@ -20,6 +20,7 @@ import (
 	"hivemesh/node/api"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/county/people"
+	"hivemesh/node/internal/fleet/guard"
 	"hivemesh/node/internal/host/meshcall"
 	"hivemesh/node/internal/incident/submit"
 )
@@ -49,6 +50,7 @@ type Config struct {
 	County    *county.County
 	People    *people.Registry
 	Door      *submit.Door
+	Guard     guard.Guard
 	Log       *zap.Logger
 
 	Health   func() api.CountyHealth
@@ -97,7 +99,8 @@ func (o *Office) Retire(ctx context.Context, by alerts.Subject, box alerts.Stati
 
 func (o *Office) ask(ctx context.Context, r request) (api.Retirement, error) {
 	var out answer
-	raw, _ := json.Marshal(r) // these types always encode
+	open := o.cfg.Guard.At(r.Box) // before it is revoked
+	raw, _ := json.Marshal(r)     // these types always encode
 	raw, err := o.cfg.Ask(ctx, raw)
 	if err == nil {
 		err = json.Unmarshal(raw, &out) // fails on an older authority's answer, which is a refusal to pair
@@ -112,6 +115,7 @@ func (o *Office) ask(ctx context.Context, r request) (api.Retirement, error) {
 	case out.Revocation != nil:
 		_, _ = o.cfg.Keyring.ApplyRevocation(out.Revocation) // it also comes by the usual exchange
 	}
+	out.Box.Open = open.Words()
 	return out.Box, nil
 }
 

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
+	"hivemesh/node/internal/fleet/guard"
 	"hivemesh/node/release"
 )
 
@@ -70,8 +70,7 @@ type situation struct {
 	packages  state // why they are not here, or empty
 	inReach   bool
 	drained   bool // by an operator
-	alarm     *alerts.Incident
-	now       time.Time
+	open      guard.Finding
 	cells     []cell // in which it votes
 	relays    []gossip.Member
 	up        map[alerts.StationID]bool
@@ -109,8 +108,8 @@ func assess(s situation) report {
 		return is(s.packages)
 	case s.drained:
 		return is(drained)
-	case s.alarm != nil:
-		return report{State: alarmNearby, Hours: max(int(s.now.Sub(s.alarm.ShownRaisedAt()).Hours()), 0)}
+	case s.open.Alarm:
+		return report{State: alarmNearby, Hours: s.open.Hours}
 	}
 	if out := s.missingVoters(); len(out) > 0 {
 		return report{State: votersOut, Awaits: out}
@@ -163,37 +162,6 @@ func (s situation) missingRelays() (out []alerts.StationID) {
 		out = append(out, m.Station)
 	}
 	return out
-}
-
-// InAlarm reports whether this station has a part in an open alarm, which a restart would interrupt.
-func (u *Upgrader) InAlarm() bool { return u.cfg.alarm() != nil }
-
-func (c Config) alarm() *alerts.Incident {
-	return nearestAlarm(c.View.Open(), c.Self, c.County.PlaceOf(c.Self), c.Records.IsPost(c.Self))
-}
-
-// nearMargin is how far outside an alarm's ring, in metres, a station may be that people inside it are connected to.
-const nearMargin = 1000
-
-// nearestAlarm returns the oldest open alarm that a station has a part in, or nil. A post or centre has a part in all: it has a
-// desk, and relays for boxes anywhere. Where a place is unknown, the alarm counts as near.
-func nearestAlarm(open []*alerts.Incident, self alerts.StationID, at *alerts.Point, isPost bool) *alerts.Incident {
-	for _, i := range open {
-		if i.AlarmOpen() && (isPost || i.Station == self || at == nil || reaches(i, *at)) {
-			return i
-		}
-	}
-	return nil
-}
-
-func reaches(i *alerts.Incident, at alerts.Point) bool {
-	return slices.ContainsFunc(i.Waves, func(w alerts.Wave) bool {
-		centre := i.Raised.Place.Point
-		if w.Around != nil {
-			centre = w.Around
-		}
-		return centre == nil || centre.Distance(at) <= w.Ring+i.Raised.Place.Radius+nearMargin
-	})
 }
 
 // maxLag is by how many entries a station's copy of the county's record may be behind: some are always on their way.

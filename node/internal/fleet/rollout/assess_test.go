@@ -47,7 +47,7 @@ func TestWhenAStationMayInstall(t *testing.T) {
 		"cut off":                  {[]change{func(s *situation) { s.inReach = false }}, outOfReach},
 		"full disk":                {[]change{func(s *situation) { s.packages = noRoom }}, noRoom},
 		"drained by an operator":   {[]change{func(s *situation) { s.drained = true }}, drained},
-		"an alarm":                 {[]change{func(s *situation) { s.alarm = &alerts.Incident{} }}, alarmNearby},
+		"an alarm":                 {[]change{func(s *situation) { s.open.Alarm = true }}, alarmNearby},
 		"upgraded by hand":         {[]change{runs("10.0")}, kept},
 		"downgraded by hand":       {[]change{func(s *situation) { s.rollout.Outcomes = outcomes("me", alerts.UpgradeKept) }}, takenBack},
 		"in trial":                 {[]change{runs("2.0"), answer("7.9", release.Trial, "")}, trial},
@@ -84,34 +84,6 @@ func TestWhenAStationMayInstall(t *testing.T) {
 		}
 		if got := assess(s).State; got != c.want {
 			t.Errorf("%s: %s, want %s", name, got, c.want)
-		}
-	}
-}
-
-func TestWhichAlarmIsNear(t *testing.T) {
-	here, far := &alerts.Point{Lon: 116.5, Lat: 39.3}, &alerts.Point{Lon: 116.5, Lat: 39.39} // ten kilometres
-	alarm := func(at *alerts.Point, waves ...alerts.Wave) alerts.Incident {
-		return alerts.Incident{Station: "other", Status: alerts.StatusReported, Raised: alerts.Raised{Place: alerts.Place{Point: at}}, Waves: waves}
-	}
-	small := alerts.Wave{Ring: 500}
-	ended, own := alarm(here, small), alarm(far, small)
-	ended.Ended, own.Station = &alerts.Ref{}, "me"
-	for name, c := range map[string]struct {
-		i            alerts.Incident
-		isPost, near bool
-	}{
-		"here":              {alarm(here, small), false, true},
-		"far":               {alarm(far, small), false, false},
-		"far, at a post":    {alarm(far, small), true, true},
-		"far, raised here":  {own, false, true},
-		"widened":           {alarm(far, small, alerts.Wave{Ring: 9500}), false, true},
-		"chased to here":    {alarm(far, small, alerts.Wave{Ring: 500, Around: here}), false, true},
-		"no place":          {alarm(nil, small), false, true},
-		"ended":             {ended, true, false},
-		"a matter, no wave": {alarm(here), true, false},
-	} {
-		if got := nearestAlarm([]*alerts.Incident{&c.i}, "me", here, c.isPost) != nil; got != c.near {
-			t.Errorf("%s: near is %v", name, got)
 		}
 	}
 }

@@ -186,7 +186,7 @@ func (l *local) situation(r *alerts.Rollout) situation {
 	s := situation{
 		self: self, rollout: r, running: box.Version, installer: l.installer, asked: l.asked != "", unable: l.unverified,
 		packages: l.packages.lack(names(r, l.manifest, own)), inReach: inReach(records, self), drained: records.Draining() && !l.drained,
-		now: records.Now(), up: map[alerts.StationID]bool{},
+		up: map[alerts.StationID]bool{},
 	}
 	switch {
 	case s.unable != "":
@@ -198,7 +198,7 @@ func (l *local) situation(r *alerts.Rollout) situation {
 	if _, over := r.Outcomes[self]; over && box.Version == r.Version {
 		return s // nothing else matters, and this goes on for months
 	}
-	s.alarm = l.cfg.alarm()
+	s.open = l.cfg.Guard.At(self)
 	members := records.Members()
 	needsRelays := slices.ContainsFunc(members, gossip.Member.Relayed)
 	for _, m := range members {

@@ -22,9 +22,9 @@ import (
 	"hivemesh/cluster/mapfile"
 	"hivemesh/cluster/record"
 	"hivemesh/node/internal/county"
+	"hivemesh/node/internal/fleet/guard"
 	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/internal/incident/submit"
-	"hivemesh/node/internal/incident/view"
 )
 
 const (
@@ -44,7 +44,6 @@ type Records interface {
 	IsPost(alerts.StationID) bool
 	Ready() error
 	Draining() bool
-	Now() time.Time
 }
 
 // Mesh is how this package talks to other stations.
@@ -63,7 +62,7 @@ type Config struct {
 	Records Records
 	Mesh    Mesh
 	County  *county.County
-	View    *view.View
+	Guard   guard.Guard
 	Door    *submit.Door
 	Monitor *monitor.Monitor
 	// Drain hands leadership and clients to other stations, waiting so long at most. Undrain takes them back.

@@ -6,6 +6,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/fleet/guard"
 )
 
 var states = map[state]struct {
@@ -29,9 +30,9 @@ var states = map[state]struct {
 	noRoom:      {api.GroupWaiting, "磁盘存不下升级包。请技术人员清理或检查磁盘。", "Its disk does not take the packages. Have a technician make room, or check the disk."},
 	outOfReach:  {api.GroupWaiting, "它自己还不正常，或连不上县记录。请在“站点”页查看原因。", "It is not ready, or cannot reach the county's record. The stations page says why."},
 	drained:     {api.GroupWaiting, "技术人员正在维护它（hive drain）。", "A technician has drained it (hive drain)."},
-	alarmNearby: {api.GroupWaiting, "附近的报警还没有结束，已 %[1]d 小时。如果事情已了，请值班员结束它。", "An alarm nearby has been open for %[1]d hours. If it is over, have the desk end it."},
-	votersOut:   {api.GroupWaiting, "现在重启会使县记录中断，在等 %[2]s 恢复或升级完。", "Its restart would stop the record. It waits for %[2]s to be back."},
-	lastRelay:   {api.GroupWaiting, "现在只有它在为各村转接网络，在等 %[2]s 恢复。", "It is the only relay left for the villages. It waits for %[2]s to be back."},
+	alarmNearby: {group: api.GroupWaiting}, // in the guard's words
+	votersOut:   {api.GroupWaiting, "现在重启会使县记录中断，在等 %s 恢复或升级完。", "Its restart would stop the record. It waits for %s to be back."},
+	lastRelay:   {api.GroupWaiting, "现在只有它在为各村转接网络，在等 %s 恢复。", "It is the only relay left for the villages. It waits for %s to be back."},
 
 	fetching:   {api.GroupWorking, "正在下载。", "It is fetching the packages."},
 	ready:      {api.GroupWorking, "已下载，等轮到它。", "It has the packages, and waits for its turn."},
@@ -75,10 +76,10 @@ func (r report) text(names stationNames) alerts.Text {
 	switch {
 	case !known:
 		return alerts.Textf("它报告：%q", "It reports %q.", string(r.State))
-	case r.State == alarmNearby && r.Hours == 0:
-		return alerts.Text{Zh: "附近的报警还没有结束。如果事情已了，请值班员结束它。", En: "An alarm nearby is still open. If it is over, have the desk end it."}
+	case r.State == alarmNearby:
+		return guard.AlarmText(r.Hours)
 	case strings.Contains(words.en, "%"):
-		return alerts.Textf(words.zh, words.en, r.Hours, names.of(r.Awaits))
+		return alerts.Textf(words.zh, words.en, names.of(r.Awaits))
 	}
 	reason := r.Reason.Text()
 	return alerts.Text{Zh: words.zh + reason.Zh, En: strings.TrimSpace(words.en + reason.En)}

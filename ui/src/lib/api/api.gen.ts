@@ -3231,6 +3231,10 @@ export interface BoxStatus {
   loudspeaker: DeviceSetting;
   modem: DeviceSetting;
   /**
+   * what is open there, for whoever is about to restart it
+   */
+  open?: Text[];
+  /**
    * it can restart its whole machine
    */
   reboots?: boolean;
@@ -7656,6 +7660,10 @@ export interface Retirement {
   former?: FormerBox[];
   name: string;
   obstacle?: Trouble;
+  /**
+   * what is open there, or was when it was retired; it is no obstacle
+   */
+  open?: Text[];
   /**
    * the id by which its village is paired again; absent: it is not in the county's list
    */

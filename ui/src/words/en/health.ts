@@ -124,7 +124,6 @@ export const enHealth = {
   'maintenance.restart.not': 'Not now',
   'maintenance.ask.restart': 'Restart {name}?',
   'maintenance.ask.devices': 'Save the settings and restart {name}?',
-  'maintenance.ask.alarm': 'An alarm is open there. A restart interrupts its ringing, texts and calls, so wait for the end if you can.',
   'maintenance.ask.means': 'A restart usually takes less than a minute, during which nobody can raise an alert there. Stored reports stay. The log starts anew, so download the debug bundle first if you need it.',
   'maintenance.ask.machine': 'Restart the whole machine',
   'maintenance.ask.machine.means': 'For a dark or mute kiosk, or to use system updates. It takes two or three minutes. A machine that asks for a disk passphrase needs somebody there.',

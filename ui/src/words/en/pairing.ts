@@ -32,6 +32,7 @@ export const enPairing = {
   'retire.why.stolen': 'It is stolen, lost, or with a stranger',
   'retire.why.former': 'The old box ({id}), replaced on {day}, is lost',
   'retire.alive': 'This box is online right now. Check that this is the right village.',
+  'guard.news': 'Something has just changed there, so nothing was done yet. Read the warning above, and press again to go on.',
   'retire.follows': 'You cannot undo this. Afterwards:',
   'retire.type': 'Type “{name}” to confirm',
   'retire.back': 'Back',

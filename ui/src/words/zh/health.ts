@@ -124,7 +124,6 @@ export const zhHealth = {
   'maintenance.restart.not': '先不重启',
   'maintenance.ask.restart': '要重启{name}吗？',
   'maintenance.ask.devices': '要保存设置并重启{name}吗？',
-  'maintenance.ask.alarm': '这个站点有报警还没结束。重启会打断那里的响铃、短信和电话，最好等报警结束。',
   'maintenance.ask.means': '重启一般不到一分钟，这期间在那里报不了警。已保存的记录不会丢；日志会重新开始，要查原因请先下载诊断包。',
   'maintenance.ask.machine': '重启整台机器',
   'maintenance.ask.machine.means': '站点屏不亮、不响，或要用上系统更新时再勾，要两三分钟。开机要输硬盘口令的机器，须有人在场。',

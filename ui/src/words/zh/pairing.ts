@@ -31,6 +31,7 @@ export const zhPairing = {
   'retire.why.stolen': '被偷了、丢了，或在陌生人手里',
   'retire.why.former': '{day} 换下的旧设备（{id}）丢了',
   'retire.alive': '这台设备现在还在线。请核对是不是这个村。',
+  'guard.news': '那里刚有了新情况，所以还没有执行。看过上面的提示，仍要办就再按一次。',
   'retire.follows': '这一步不能撤销。办了以后：',
   'retire.type': '请输入“{name}”来确认',
   'retire.back': '返回',

@@ -10,6 +10,7 @@
   import { reasonOf } from '../../../words/reason';
   import { chosen, say } from '../../../words/words.svelte';
   import BoxDevices from './BoxDevices.svelte';
+  import OpenThere, { hasNews } from './OpenThere.svelte';
   import { boxFacts } from '../health';
 
   // Looks into one station over the mesh: its status, log and devices, its debug bundle, and a restart.
@@ -74,8 +75,10 @@
 
   const restart = (): Promise<void> =>
     attempt(async () => {
-      const devices = asked?.devices;
-      const answer = await client.change<BoxRestart>(`${path}/${devices ? 'devices' : 'restart'}`, devices ?? { run: status?.run, machine: machine || undefined });
+      const [devices, shown] = [asked?.devices, status];
+      status = await readStatus();
+      if (hasNews(shown?.open, status.open)) return void (trouble = say('guard.news'));
+      const answer = await client.change<BoxRestart>(`${path}/${devices ? 'devices' : 'restart'}`, devices ?? { run: shown?.run, machine: machine || undefined });
       [asked, log, tab] = [undefined, undefined, 'status'];
       if (answer.restarting) [ending, progress] = [answer.run, 'restarting'];
       else [status, progress] = [await readStatus(), 'unchanged'];
@@ -102,7 +105,7 @@
   <div class="frame" aria-busy={busy}>
     {#if asked}
       <h3>{say(asked.devices ? 'maintenance.ask.devices' : 'maintenance.ask.restart', { name: station.name })}</h3>
-      {#if status?.alarm}<p class="todo" role="alert"><strong>{say('maintenance.ask.alarm')}</strong></p>{/if}
+      <OpenThere open={status?.open} />
       <p>{say('maintenance.ask.means')}</p>
       {#if !asked.devices && status?.reboots}
         <label class="choice"><input type="checkbox" bind:checked={machine} /> {say('maintenance.ask.machine')}</label>

@@ -8,6 +8,7 @@
   import { chosen, say } from '../../../words/words.svelte';
   import { reveal } from '../reveal';
   import UnrungList from '../UnrungList.svelte';
+  import OpenThere, { hasNews } from './OpenThere.svelte';
 
   // Asks what happened to a box, says what is lost, and takes the box out of the county.
   interface Props {
@@ -51,7 +52,12 @@
     e.preventDefault();
     void attempt(async () => {
       if (!box) return;
-      await client.change(pathOf(box.station), { how, name: typed });
+      const [path, shown] = [pathOf(box.station), box.open];
+      // An alarm may have begun since the admin read this. An expulsion never waits for one.
+      if (how === 'replace') box = await client.get<Retirement>(path);
+      if (hasNews(shown, box.open)) return void (trouble = say('guard.news'));
+      const { open = [] } = await client.change<Retirement>(path, { how, name: typed });
+      box = { ...box, open };
       done = true;
     });
   }
@@ -78,6 +84,7 @@
       {/each}
     {:else if done}
       <p role="status">{say(`retire.done.${why}`, { name: box.name })}</p>
+      <OpenThere open={box.open} />
       <div class="buttons">
         {#if why !== 'former'}<button type="button" class="act" onclick={() => pair(why === 'reset' ? '' : (box?.place ?? ''))}>{say('pair.title')}</button>{/if}
         <button type="button" {@attach focus} onclick={close}>{say('pair.done')}</button>
@@ -87,6 +94,7 @@
       <button type="button" {@attach focus} onclick={() => look(station.id)}>{say('retire.back')}</button>
     {:else}
       {#if why === 'dead' && box.alive}<p class="notice">{say('retire.alive')}</p>{/if}
+      <OpenThere open={box.open} />
       <p><strong>{say('retire.follows')}</strong></p>
       <ul>
         {#each box[how] ?? [] as line, k (k)}<li>{line[chosen.language]}</li>{/each}
