@@ -30,6 +30,8 @@ type Directory struct {
 	Phrases   map[PhraseID]Recording        `json:",omitempty"` // what loudspeakers say
 	Inputs    map[InputID]InputSet          `json:",omitempty"` // revoked ones too
 	Rollout   *Rollout                      `json:",omitempty"` // nil: no release is offered
+	Settings  map[StationID]StationSettings `json:",omitempty"` // by the first station of each place
+	Written   map[StationID][]string        `json:",omitempty"` // the settings in each station's own file
 	Log       []Line
 }
 
@@ -136,7 +138,7 @@ func (r *Rules) judgeDirectory(s *State, e Event, by ActorContext) Verdict {
 	if first := sameAction(d.Log, e); first != nil {
 		return Verdict{Code: Same, Lost: first}
 	}
-	if r.denied(e.Kind, e.Actor, by, nil) != nil && !ownEnding(e, by) {
+	if r.denied(e.Kind, e.Actor, by, nil) != nil && !ownEnding(e, by) || divertsDuty(e.Body, by) {
 		return Verdict{Code: Forbidden}
 	}
 	if field := FieldIn(e.Body); field != "" {

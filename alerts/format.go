@@ -87,6 +87,8 @@ const (
 	FormatUnchecked = 16
 	// FormatNames introduced villages, grids and streets without a border: in the territory, in places, in roles and in rounds.
 	FormatNames = 16
+	// FormatSettings introduced SettingsSet and SettingsWritten.
+	FormatSettings = 16
 
 	// FormatCurrent is the version that this program announces. Versions up to 15 are released, and nothing is added to them.
 	// What is new gets a constant of its own above, with this value. It never waits for FormatCurrent, which moves on.

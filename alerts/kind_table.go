@@ -203,6 +203,8 @@ var kindTable = []kindRow{
 	directoryKind(KindRolloutOrdered, func() directoryBody { return new(RolloutOrdered) }, traits{maker: admins}),
 	directoryKind(KindRolloutStepped, func() directoryBody { return new(RolloutStepped) }, traits{maker: onlyTrusted}),
 	directoryKind(KindMaintenanceAsked, func() directoryBody { return new(MaintenanceAsked) }, traits{maker: admins, format: FormatGrids}),
+	directoryKind(KindSettingsSet, func() directoryBody { return new(SettingsSet) }, traits{field: FieldSettings, maker: admins, format: FormatSettings}),
+	directoryKind(KindSettingsWritten, func() directoryBody { return new(SettingsWritten) }, traits{maker: onlyStations, format: FormatSettings}),
 
 	directoryKind(KindWarningSet, func() directoryBody { return new(WarningSet) }, traits{maker: fixedRule, format: FormatWarnings}),
 	directoryKind(KindWarningAnswered, func() directoryBody { return new(WarningAnswered) }, traits{maker: fixedRule, format: FormatWarnings}),

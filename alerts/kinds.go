@@ -135,6 +135,10 @@ const (
 	// What an admin asked of a station over the mesh; maintenance.go. In the home cell.
 	KindMaintenanceAsked Kind = "maintenance_asked"
 
+	// What the county decides for a station, and what its own file overrules; settings.go. In the home cell.
+	KindSettingsSet     Kind = "settings_set"
+	KindSettingsWritten Kind = "settings_written"
+
 	// Warnings to chosen villages; warning.go. In the home cell.
 	KindWarningSet      Kind = "warning_set"
 	KindWarningAnswered Kind = "warning_answered"
@@ -188,6 +192,7 @@ const (
 	FieldRoster    Field = "roster"     // one for each post; see FieldIn
 	FieldDesk      Field = "desk"       // one for each post
 	FieldRegister  Field = "register"   // one for each station; see FieldIn
+	FieldSettings  Field = "settings"   // one for each place
 	FieldMap       Field = "map"        // directory: active base map
 	FieldRelease   Field = "release"    // directory: the release that is offered
 )

@@ -25,9 +25,9 @@ const (
 )
 
 // ErrLastVoter says that a station cannot leave, since no other station could continue the record.
-var ErrLastVoter = alerts.Mistakef("本站是唯一的投票站点，片区里没有别的站点既连得上又能接手记录。请启动本片区的一个派出所或中心，或在要接手的站点上设置 voter: prefer 并运行 hive reload",
+var ErrLastVoter = alerts.Mistakef("本站是唯一的投票站点，片区里没有别的站点既连得上又能接手记录。请启动本片区的一个派出所或中心，或在“站点”页给要接手的设备勾选“参加投票”",
 	"this station is the record's only voter, and no other station of the cell is reachable and may continue the record: "+
-		"start a police post or centre of the cell, or set voter: prefer at the station that is to take over and run hive reload there")
+		"start a police post or centre of the cell, or tick May vote in the settings of the box that is to take over, on the stations page")
 
 // leaveRequest asks a cell's leader to release a station from the cell's voters; leaveResponse is the answer.
 type leaveRequest struct {
@@ -197,7 +197,7 @@ func (c *Peer) ReleaseVoter(cell alerts.CellID, s alerts.StationID) {
 
 // hasSuccessor reports whether another live station of the cell may continue its record.
 func (c *Peer) hasSuccessor(cell alerts.CellID) bool {
-	return slices.ContainsFunc(c.aliveOthers(), func(s alerts.StationID) bool { return c.CellOf(s) == cell && c.candidate(s).Eligible })
+	return slices.ContainsFunc(c.aliveOthers(), func(s alerts.StationID) bool { return c.CellOf(s) == cell && c.Candidate(s).Eligible })
 }
 
 func (c *Peer) requestLeave(ctx context.Context, cell alerts.CellID, leader alerts.StationID) (resp leaveResponse, err error) {

@@ -301,9 +301,6 @@ func (c *Peer) WarningTexts() []alerts.Text {
 	if err := c.checkJoined(); err != nil && time.Since(c.startedAt) >= joinGrace {
 		return append(out, alerts.Textf("%v。本站现在只为本地服务", "%v; it serves its own place alone", err))
 	}
-	for _, id := range c.Cells() {
-		out = append(out, c.voterWarning(id)...)
-	}
 	return out
 }
 

@@ -40,6 +40,7 @@ type Config struct {
 	Mixed        bool                 // slow or metered links between voters
 	Rules        func() *alerts.Rules // returns those in force now
 	ActorContext func(alerts.Event) alerts.ActorContext
+	Named        func(alerts.StationID) *bool // whether an admin has named a box as a voter, or withdrawn that; nil: neither. May be nil
 	Events       Events
 	Join         trust.JoinHandler                                                  // answers newcomers; nil where the authority's key is not
 	Web          func(alerts.StationID, trust.WebCertRequest) trust.WebCertResponse // answers stations that ask for a certificate for browsers; nil: this station has none to give
@@ -87,7 +88,6 @@ type Peer struct {
 	replication     replication
 	startedAt       time.Time
 	nearby          nearby
-	stay            stay
 	rejoin          rejoin
 	network         network
 	gossip          atomic.Pointer[gossip.Gossip] // nil until all that its callbacks use is there
@@ -150,7 +150,6 @@ func New(cfg Config) *Peer {
 	c.alarmSums.told, c.alarmSums.heard = sumOf(nil), map[alerts.StationID][]byte{}
 	c.HandleTopic(alarmSumTopic, c.hearAlarmSum)
 	c.revocationSyncs.last = map[alerts.StationID]time.Time{}
-	c.stay.setting, c.stay.since, c.stay.inCompany = cfg.Hints.Voter, c.startedAt, c.startedAt
 	c.startupWait.over = make(chan struct{})
 	c.withoutPost.Store(&map[alerts.CellID]bool{})
 	c.ctx, c.cancel = context.WithCancel(context.Background())

@@ -246,7 +246,6 @@ func (c *Peer) reconcileLoop(stop, done chan struct{}) {
 		if err := c.reconcile(); err != nil {
 			c.log.Error("could not open or close records as the directory says", zap.Error(err))
 		}
-		c.announceCandidacy(time.Now())
 		c.keepTime()
 		c.exchangeAlarmSums()
 		if now := time.Now(); now.Sub(tidied) >= cleanUpEvery {
@@ -327,7 +326,7 @@ func (c *Peer) openRecord(id alerts.CellID, as recordRole) error {
 	r, err := record.Open(c.host, record.Config{
 		Cell: id, Dir: dir, Self: c.cfg.Identity.Station,
 		Identity: c.cfg.Identity, Keyring: c.cfg.Keyring, Port: c.port, Founders: c.founders(id),
-		Addr: c.meshAddr, Alive: func() []alerts.StationID { return c.AliveStations(id) }, Power: c.linkAndPower, Candidate: c.candidate, Relays: c.relaysOf,
+		Addr: c.meshAddr, Alive: func() []alerts.StationID { return c.AliveStations(id) }, Power: c.linkAndPower, Candidate: c.Candidate, Relays: c.relaysOf,
 		IsMember: func(s alerts.StationID) bool { return c.CellOf(s) == c.Directory().CurrentCell(id) }, FollowOnly: as != roleVoter,
 		TargetVoters: func() int { e, _ := c.Directory().Cell(id); return e.Voters },
 		Rules:        c.cfg.Rules, ActorContext: c.cfg.ActorContext,

@@ -51,7 +51,7 @@ links: lan
 power: mains
 
 # Whether this station votes on its cell's record; hive reload applies a change. Empty: auto, or prefer in a demo.
-#   auto    a post or centre may vote at once, any other station after a day without interruption
+#   auto    a post or centre may vote, any other station if an admin has named it on the stations page
 #   prefer  it may vote at once, and is chosen before others; posts and centres still come before other stations
 #   never   it is not made a voter, and gives up its vote where that is safe
 # voter: auto
@@ -61,6 +61,7 @@ county: ""
 rules: ""
 
 # Ways to reach people whose page is closed; all are optional. /manual/bell says who is rung, when, and what they are told.
+# An admin sets the budgets and duty_number on the stations page, under Settings. A key in this file wins over that.
 # carriers:
 #   # A modem with AT commands, for texts and calls: auto for the supported USB module that is plugged in, or its port in
 #   # /dev/serial/by-id. Numbers come from the register. An admin can set sms and loudspeaker on the stations page.
@@ -74,7 +75,8 @@ rules: ""
 #   card_per_day: 1000
 #   # A warning's own budget: texts, and as many calls by the modem. /manual/warnings explains it.
 #   per_warning: 600
-#   # The police post's duty telephone: texted and called when an alarm that was raised here reaches no post.
+#   # At a post or centre: its duty telephone, which its boxes text and call when an alarm reaches no post. It needs no modem
+#   # here. The county records it for good, so give no person's number. At a box: another number, for this box alone.
 #   duty_number: "0316 6620110"
 #   # A PBX or voice gateway that makes many calls at once; only at police posts and centres. /manual/station has all its keys.
 #   # Put this station's address on the gateway's allow list.
@@ -97,6 +99,7 @@ rules: ""
 #   loudspeaker: [aplay, -q]
 
 # How buttons, sensors and cameras reach this station; both are off unless set. /manual/inputs explains them.
+# An admin sets them on the stations page, under Settings. A key in this file wins over that.
 # inputs:
 #   # The site's MQTT broker, to which Zigbee2MQTT publishes: mqtt:// or mqtts://, with USER:PASSWORD@ if it wants them.
 #   broker: mqtt://127.0.0.1:1883

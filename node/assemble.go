@@ -4,6 +4,8 @@ import (
 	"context"
 	"time"
 
+	"go.uber.org/zap"
+
 	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
@@ -15,6 +17,7 @@ import (
 	"hivemesh/node/internal/fleet/cards"
 	"hivemesh/node/internal/fleet/health"
 	"hivemesh/node/internal/fleet/rollout"
+	"hivemesh/node/internal/fleet/settings"
 	"hivemesh/node/internal/fleet/status"
 	"hivemesh/node/internal/host/certs"
 	"hivemesh/node/internal/host/config"
@@ -60,7 +63,7 @@ func (n *Node) assemble(env Environment) error {
 		return err
 	}
 	n.onClose(n.server.Close)
-	n.lan = listen.NewLAN(n.cfg.Inputs.Listen, env.Listen, n.monitor)
+	n.lan = listen.NewLAN(env.Listen, n.monitor)
 	n.certs = certs.New(certs.Config{
 		Station: n.cfg, Self: n.identity.Who, Cert: n.identity.Cert, Addr: n.server.Addr(), Keyring: n.keyring, Authority: n.authority,
 		Wall: trust.WallOf(env.Network), Roots: env.Roots, Monitor: n.monitor,
@@ -89,9 +92,7 @@ func (n *Node) assemble(env Environment) error {
 	n.access = n.openAccess()
 	n.newBells(env)
 	n.newInputs()
-	if err := n.newBroker(); err != nil {
-		return err
-	}
+	n.watchBroker()
 	n.newHealth(env)
 	n.newRetirement()
 	n.newBackups(env)
@@ -129,6 +130,10 @@ func (n *Node) newRooms(env Environment) {
 		Identity: n.identity, Keyring: n.keyring, Peer: peer, County: n.county, People: n.people, View: n.view, Attachments: n.attachments,
 		Durability: n.durability, Log: n.log,
 	})
+	n.settings = settings.New(settings.Config{
+		Self: self, File: n.cfg, Peer: peer, Keyring: n.keyring, County: n.county, Door: n.door, Person: n.people.Person, Monitor: n.monitor,
+	})
+	n.county.OnChange(n.settings.Changed)
 	n.intake = n.door.NewIntake(peer.Now)
 	n.maps = mapstore.New(mapstore.Config{Peer: peer, County: n.county, View: n.view, Door: n.door, Monitor: n.monitor})
 	n.phrases = phrases.New(phrases.Config{
@@ -153,14 +158,15 @@ func (n *Node) newBells(env Environment) {
 	})
 	line := lifeline.New(b, n.intake, n.monitor)
 	n.warnings = warning.New(warning.Config{
-		Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, DutyNumber: n.cfg.Notifiers.DutyNumber, LineLacks: n.phrases.LacksForWarning, Log: n.log,
+		Peer: n.peer, Bell: b, Presence: n.presence, Reads: n.reads, LineLacks: n.phrases.LacksForWarning, Log: n.log,
 		Texts: n.attachments, RaiseCall: line.RaiseCall, Loudspeaker: len(n.cfg.Notifiers.Loudspeaker) > 0,
+		DutyNumber: func() string { return n.settings.Carriers().DutyNumber },
 	})
 	n.pusher = push.New(push.Config{
 		Secret: tokens.Secret(n.identity, "push buttons"), Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
 	})
 	n.notifier = notify.New(notify.Config{
-		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
+		Dir: n.cfg.Dir, Settings: n.cfg.Notifiers, InForce: n.settings.Carriers, Peer: n.peer, Bell: b, Presence: n.presence, Monitor: n.monitor, Warnings: n.warnings,
 		OpenModem: env.Modem, OpenLine: env.line, PassOn: line.Take, Phrases: n.phrases.For, Voice: n.phrases, Recording: n.warnings.Recording,
 	})
 }
@@ -173,25 +179,34 @@ func (n *Node) newInputs() {
 
 		LAN: n.lan.URL,
 
-		Broker: func() (bool, bool) { return n.broker.State() },
+		Broker: func() (bool, bool) { return n.broker.Load().State() },
 	})
 }
 
-// newBroker makes the client of the site's MQTT broker, if there is one.
-func (n *Node) newBroker() (err error) {
-	n.broker, err = mqtt.New(mqtt.Config{
-		Broker: n.cfg.Inputs.Broker, County: n.identity.County, Station: n.identity.Station, Inputs: n.inputs, Log: n.log.Named("mqtt"),
+// followBroker follows the inputs at the site's MQTT broker until stop is called.
+func (n *Node) followBroker(address string) (stop func() error) {
+	client, err := mqtt.New(mqtt.Config{
+		Broker: address, County: n.identity.County, Station: n.identity.Station, Inputs: n.inputs, Log: n.log.Named("mqtt"),
 		Loaded: func() bool { return n.peer.Directory() != nil }, // read from the disk when the peer opens, with or without a link
 	})
+	if err != nil { // it was checked when it was given
+		n.log.Error("broker not followed", zap.Error(err))
+	}
+	client.Start()
+	n.broker.Store(client)
+	return func() error { return n.broker.Swap(nil).Close() }
+}
+
+// watchBroker tells the monitor of the broker's client.
+func (n *Node) watchBroker() {
 	n.monitor.Hide(func(cfg *config.Station) { cfg.Inputs.Broker = mqtt.WithoutLogin(cfg.Inputs.Broker) })
-	n.monitor.Warn(n.broker.Warnings)
+	n.monitor.Warn(func() []alerts.Text { return n.broker.Load().Warnings() })
 	n.monitor.Trouble(func() []monitor.Trouble {
-		if text, has := n.broker.Trouble(); has {
+		if text, has := n.broker.Load().Trouble(); has {
 			return []monitor.Trouble{{Code: "broker_fails", Text: text}}
 		}
 		return nil
 	})
-	return err
 }
 
 // newHealth makes the room that tells posts and centres how this station is.
@@ -299,7 +314,7 @@ func (n *Node) newWeb(accessLog staffLog) {
 	cfg.StationList, cfg.Pairing, cfg.Retirements = stations, n.pairing, n.retirement
 	cfg.StationHealth, cfg.ModemTests, cfg.LineTests = n.health, n.notifier.ModemTests(), n.notifier.LineTests()
 	cfg.Covered, cfg.Warnings, cfg.Costs = n.covered, n.warnings, n.notifier
-	cfg.Maintenance = n.maintenance
+	cfg.Maintenance, cfg.Settings = n.maintenance, n.settings
 	cfg.Factors = n.factors
 	cfg.Clock = countyClock{n.peer}
 	cfg.Inputs, cfg.Signals = n.inputs, n.inputs

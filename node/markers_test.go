@@ -113,6 +113,7 @@ var unmarkedKinds = map[alerts.Kind]string{
 	"taken_back": "", "found_reported": "", "end_withdrawn": "", "end_declined": "", "call_waived": "",
 
 	"release_set": "version", "rollout_ordered": "", "rollout_stepped": "", "maintenance_asked": "modem loudspeaker",
+	"settings_set": "", "settings_written": "duty_number",
 
 	// A warning's words are public.
 	"warning_set": "warning", "warning_answered": "warning answer way", "warning_counted": "warning village", "warning_tried": "warning",

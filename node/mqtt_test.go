@@ -6,11 +6,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/eclipse/paho.mqtt.golang/packets"
 	"github.com/google/uuid"
 
 	"hivemesh/alerts"
@@ -82,7 +85,7 @@ func (s *zigbeeSite) awaitFollowed(id alerts.InputID, topic string) {
 
 func (s *zigbeeSite) awaitUp(want bool) {
 	s.t.Helper()
-	awaitMQTT(s.t, "the station knows how its broker is", func() bool { _, up := s.n.broker.State(); return up == want })
+	awaitMQTT(s.t, "the station knows how its broker is", func() bool { _, up := s.n.broker.Load().State(); return up == want })
 }
 
 // drain waits until the station has taken all that was published: a paused sensor's change comes after it.
@@ -323,6 +326,40 @@ func TestMQTTARefusedPasswordIsReportedAndNeverShown(t *testing.T) {
 	all, err := io.ReadAll(unzipped)
 	if err != nil || bytes.Contains(all, []byte("s3cret")) || !bytes.Contains(all, []byte("mqtt://"+s.addr)) {
 		t.Errorf("the bundle has the password, or lacks the broker's address (%v)", err)
+	}
+}
+
+func TestMQTTAPasswordFromTheBrowserGoesToItsBrokerAlone(t *testing.T) {
+	t.Parallel()
+	n := realStation(t, func(*Config) {})
+	awaitMQTT(t, "the post leads", func() bool { return n.county.Leader("yongqing") != "" })
+	// follows names a new broker, and waits for a connection with a password; the first may come before it is saved.
+	follows := func(login *api.BrokerLogin, password string) {
+		l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { l.Close() }) // not sooner, or the next broker could get its port
+		to := api.SetSettings{Settings: alerts.StationSettings{Broker: "mqtt://" + l.Addr().String()}, Login: login}
+		if _, err := n.settings.Set(t.Context(), zigbeeAdmin, alerts.StationID(post), to); err != nil {
+			t.Fatal(err)
+		}
+		for _ = l.SetDeadline(time.Now().Add(time.Minute)); ; {
+			conn, err := l.Accept()
+			if err != nil {
+				t.Fatalf("no connection with the password %q: %v", password, err)
+			}
+			first, _ := packets.ReadPacket(conn)
+			conn.Close()
+			if hello, is := first.(*packets.ConnectPacket); is && string(hello.Password) == password {
+				return
+			}
+		}
+	}
+	follows(&api.BrokerLogin{User: "hive", Password: "s3cret/#?@词"}, "s3cret/#?@词")
+	follows(nil, "")
+	if recorded := must(json.Marshal(n.peer.Directory())); bytes.Contains(recorded, []byte("s3cret")) {
+		t.Error("the record has the password")
 	}
 }
 

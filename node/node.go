@@ -27,6 +27,7 @@ import (
 	"hivemesh/node/internal/fleet/pairing"
 	"hivemesh/node/internal/fleet/retirement"
 	"hivemesh/node/internal/fleet/rollout"
+	"hivemesh/node/internal/fleet/settings"
 	"hivemesh/node/internal/host/accesslog"
 	"hivemesh/node/internal/host/certs"
 	"hivemesh/node/internal/host/config"
@@ -83,6 +84,7 @@ type Node struct {
 	archive     *archive.Archive
 	attachments *attachments.Store
 	door        *submit.Door
+	settings    *settings.Follower
 	intake      intake.Intake
 	maps        *mapstore.Library
 	phrases     *phrases.Library
@@ -96,7 +98,7 @@ type Node struct {
 	warnings    *warning.Room
 	notifier    *notify.Notifier
 	inputs      *inputs.Receiver
-	broker      *mqtt.Client // nil: no broker is set
+	broker      atomic.Pointer[mqtt.Client] // nil: no broker is set
 	health      *health.Watcher
 	backups     *backup.Nightly
 	retired     *retirement.Box
@@ -206,6 +208,7 @@ func (n *Node) load() {
 	n.onClose(n.certs.Close)
 	n.county.Load()
 	n.followList()
+	n.settings.Load() // before the first text is sent
 	n.people.UsePeople()
 	n.attachments.Load()
 	n.readDesks(n.peer.KnownCells()...)
@@ -224,7 +227,7 @@ func (n *Node) startWorkers() {
 	for _, room := range []interface {
 		Start()
 		Close() error
-	}{n.county, n.maps, n.phrases, n.people, n.view, n.rollout, n.backups, n.scheduler, n.inputs, n.broker, n.factors} {
+	}{n.county, n.maps, n.phrases, n.people, n.view, n.rollout, n.backups, n.scheduler, n.inputs, n.factors} {
 		room.Start()
 		n.onClose(room.Close)
 	}
@@ -248,7 +251,9 @@ func (n *Node) serve() error {
 		n.web.Close()
 		return n.pusher.Close() // before the server, which would wait for the streams
 	})
-	n.onClose(n.lan.Serve(n.web.InputHandler())) // after the kiosk, which keeps its port if both name the same
+	// After the kiosk, which keeps its port if the listener for inputs names the same.
+	n.settings.Start(func(address string) func() error { return n.lan.Serve(address, n.web.InputHandler()) }, n.followBroker)
+	n.onClose(n.settings.Close)
 	n.certs.StartACME()
 	n.onClose(n.certs.Close) // once more, so that no order goes on after the server has stopped
 	n.maintained.Start()

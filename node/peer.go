@@ -23,6 +23,7 @@ func (n *Node) newPeer(env Environment, file *config.County) error {
 		Home:         cluster.Cell{ID: cell.HomeOr(n.identity.Cell), Founders: cell.Founders},
 		Rules:        func() *alerts.Rules { return n.county.Rules() },
 		ActorContext: func(e alerts.Event) alerts.ActorContext { return n.people.ActorContext(e) },
+		Named:        func(s alerts.StationID) *bool { return n.settings.Of(s).Voter },
 		Events:       n.clusterEvents(), Join: n.joinHandler(), Web: n.certs.Issuer(), Invitations: n.answerInvitation, Log: n.log,
 	})
 	n.monitor.Warn(n.peer.WarningTexts)
@@ -125,6 +126,7 @@ func (n *Node) directoryChanged() {
 	n.maps.DirectoryChanged()
 	n.phrases.DirectoryChanged()
 	n.rollout.DirectoryChanged()
+	n.settings.Changed()
 	n.attachments.ErasureOrdered()
 }
 

@@ -43,7 +43,7 @@ func (m *mesh) votersAre(at string, want ...string) bool {
 
 func (m *mesh) warnsOfVoters(at string, words ...string) {
 	m.t.Helper()
-	all := strings.Join(m.nodes[at].Warnings(), "\n")
+	all := fmt.Sprint(m.nodes[at].monitor.Troubles())
 	if strings.Contains(all, "three voters") != (len(words) > 0) || slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(all, w) }) {
 		m.t.Errorf("%s warns %q, want %q", at, all, words)
 	}
@@ -60,11 +60,46 @@ func TestBoxesOnABenchDoNotVote(t *testing.T) {
 		if !m.votersAre(post, post) {
 			m.t.Fatalf("%v vote", m.nodes[post].Mesh().Cells[0].Voters)
 		}
-		m.warnsOfVoters(post, "a second voter waits for a third", "not yet run for a day without interruption: 2", "voter: prefer")
+		m.warnsOfVoters(caojiawu, "Alarms would still ring", "choose 1 more")
 		m.stop(xinzhuang)
 		m.stop(zhangyong)
 		m.change(post, "xinzhuang", newcomer())
 		m.everywhere("the record goes on", "p-new", func(_ alerts.Person, known bool) bool { return known })
+	})
+}
+
+func TestANamedBoxVotesAndASpareReplacesIt(t *testing.T) {
+	longTier(t)
+	onABench(t, post, []string{xinzhuang, zhangyong, works, caojiawu}, func(m *mesh) {
+		cell := func() api.CellVotes { return m.nodes[post].settings.Describe(api.CountyHealth{}).Cells[0] }
+		if c := cell(); c.Lacks != 1 || c.Spare || len(c.Boxes) != 3 {
+			m.t.Errorf("with two posts: %+v", c)
+		}
+		m.sets(xinzhuang, alerts.StationSettings{Voter: new(true)})
+		m.eventually(time.Minute, "three vote", func() bool { return m.votersAre(post, post, caojiawu, xinzhuang) })
+		m.warnsOfVoters(caojiawu)
+
+		m.stop(xinzhuang)
+		time.Sleep(20 * time.Minute)
+		if !m.votersAre(post, post, caojiawu, xinzhuang) {
+			m.t.Fatalf("a box took over that nobody named: %+v", cell())
+		}
+		m.warnsOfVoters(caojiawu, "choose 1 more")
+		m.warnsOfVoters(post)
+		m.start(xinzhuang)
+		m.eventually(time.Minute, "a spare is asked for", func() bool { c := cell(); return c.Lacks == 0 && !c.Spare })
+		time.Sleep(time.Minute)
+		m.sets(zhangyong, alerts.StationSettings{Voter: new(true)})
+		time.Sleep(time.Minute)
+		if got := m.card(zhangyong).Vote + " " + m.card(xinzhuang).Vote + " " + m.card(works).Vote; got != "may_vote voting " || !cell().Spare {
+			m.t.Errorf("the cards say %q, and the cell is %+v", got, cell())
+		}
+		m.stop(xinzhuang)
+		m.eventually(7*time.Minute, "the spare takes over", func() bool { return m.votersAre(post, post, caojiawu, zhangyong) })
+
+		m.sets(zhangyong, alerts.StationSettings{Voter: new(false)})
+		m.sets(works, alerts.StationSettings{Voter: new(true)})
+		m.eventually(time.Minute, "the vote moves", func() bool { return m.votersAre(post, post, caojiawu, works) })
 	})
 }
 
@@ -82,11 +117,14 @@ func TestTheVoterSettingTakesEffectWhileRunning(t *testing.T) {
 		if !m.votersAre(post, post, xinzhuang, zhangyong) {
 			m.t.Fatalf("%v vote", m.nodes[post].Mesh().Cells[0].Voters)
 		}
-		m.warnsOfVoters(post, "zhangyong has voter: never and votes until it is replaced")
+		m.warnsOfVoters(post, "Set up or reconnect 1 more")
+		if staying, leaving := m.card(xinzhuang), m.card(zhangyong); staying.Vote != api.VoteVoting || leaving.Vote != api.VoteLeaving || !slices.Contains(leaving.Written, "voter") {
+			m.t.Errorf("the cards are %+v and %+v", staying, leaving)
+		}
 
 		m.nodes[xinzhuang].SetVoter(VoterNever)
 		m.eventually(time.Minute, "the post votes alone", func() bool { return m.votersAre(post, post) })
-		m.warnsOfVoters(post, "with voter: never: 2")
+		m.warnsOfVoters(post, "Set up or reconnect 2 more")
 	})
 }
 

@@ -54,8 +54,8 @@ type Candidacy uint8
 
 // The candidacies.
 const (
-	VoterAuto   Candidacy = 1 + iota // a post or centre may vote, any other station not yet
-	VoterStayed                      // VoterAuto, after a day without interruption
+	VoterAuto   Candidacy = 1 + iota // a post or centre may vote, any other station if an admin has named it
+	VoterStayed                      // a station of format 14 or 15 has run for a day, after which it may vote
 	VoterPrefer
 	VoterNever
 )

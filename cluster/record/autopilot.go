@@ -90,7 +90,11 @@ func (a *autopilot) reconcile(now time.Time) {
 		asked = a.replica.cfg.TargetVoters()
 	}
 	servers, have := a.serverStates(f.Configuration(), f.Index(), now)
-	what, who := planChange(a.replica.cfg.Self, servers, targetVoters(asked, len(a.lastAlive), have))
+	target := targetVoters(asked, len(a.lastAlive), have)
+	if asked == 0 && !mayHaveFive(servers, have) {
+		target = minVoters
+	}
+	what, who := planChange(a.replica.cfg.Self, servers, target)
 	if what == noChange {
 		return
 	}
@@ -198,6 +202,6 @@ func (a *autopilot) describe(s alerts.StationID) serverState {
 	}
 	return serverState{
 		station: s, rank: c.Rank(kind, wired, battery), office: kind.Trusted(),
-		ineligible: !c.Eligible, never: c.Never, otherCell: !a.replica.isMember(s),
+		ineligible: !c.Eligible, named: c.Named, never: c.Never, otherCell: !a.replica.isMember(s),
 	}
 }

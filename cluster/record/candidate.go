@@ -8,6 +8,7 @@ import "hivemesh/alerts"
 type Candidate struct {
 	Eligible  bool // it may become a voter. One that votes already does not lose its vote for lack of this
 	Preferred bool // chosen before others of its class: posts and centres, or the rest
+	Named     bool // a box that votes only where one is lacking: it is no reason for a cell to have five voters
 	Never     bool // it is to give up its vote where that is safe
 	Relayed   bool // reached through a relay: the last choice
 }

@@ -60,6 +60,7 @@ type serverState struct {
 	nonvoterFor time.Duration // time as a non-voter
 	office      bool          // a post or centre, by its certificate
 	ineligible  bool          // may not become a voter, but keeps a vote that it has
+	named       bool          // see Candidate.Named
 	never       bool          // asks not to vote; it votes until that is safe
 	otherCell   bool          // moved to another cell; it votes until it is replaced
 	leaving     bool          // asked to leave for good, and answers until it may
@@ -100,6 +101,18 @@ func targetVoters(asked, stations, have int) int {
 		return largeCellVoters
 	}
 	return minVoters
+}
+
+// mayHaveFive reports whether a cell has five voters, or five stations that are meant to vote. Otherwise its spare would become a
+// fourth voter, which costs as much as the others and outlasts no further failure.
+func mayHaveFive(servers []serverState, have int) bool {
+	meant := 0
+	for _, s := range servers {
+		if s.promotable() && !s.named {
+			meant++
+		}
+	}
+	return max(have, meant) >= largeCellVoters
 }
 
 // voterPlan is the state of the cell's stations, as its leader sees it, from which the next change is planned.

@@ -245,3 +245,14 @@ func TestVoterPlanConvergesAndKeepsQuorum(t *testing.T) {
 		}
 	}
 }
+
+func TestNamedBoxesDoNotMakeFiveVoters(t *testing.T) {
+	post, named, other := serverState{office: true}, serverState{named: true}, serverState{ineligible: true}
+	township := []serverState{post, post, named, named, named, other, other}
+	if mayHaveFive(township, 3) || mayHaveFive(township, 4) {
+		t.Error("a spare would become a fourth voter")
+	}
+	if !mayHaveFive(township, 5) || !mayHaveFive(append(township, post, post, post), 3) {
+		t.Error("a cell loses its five voters, or five posts do not vote")
+	}
+}

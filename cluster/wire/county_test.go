@@ -62,6 +62,11 @@ func countyKinds(t *testing.T) map[string]alerts.Event {
 		"rollout_stepped": &alerts.RolloutStepped{
 			After: 8, Outcomes: []alerts.UpgradeOutcome{{Station: "c1", Result: alerts.UpgradeWentBack, Reason: "unhealthy"}}, Wave: []alerts.StationID{"p1"}, Everybody: true,
 		},
+		"settings_set": &alerts.SettingsSet{Place: "c1", Settings: alerts.StationSettings{
+			DutyNumber: "03166620110", SMSPerDay: new(0), CallsPerDay: new(1), PerWarning: new(2), CardPerHour: new(5), CardPerDay: new(6),
+			Listen: "0.0.0.0:8071", Broker: "mqtt://192.168.1.20:1883", Voter: new(false),
+		}},
+		"settings_written":  &alerts.SettingsWritten{Keys: []string{"duty_number"}, Place: "p1", DutyNumber: "03166620110"},
 		"maintenance_asked": &alerts.MaintenanceAsked{Station: "c1", Action: alerts.MaintenanceDevices, Modem: "auto", Loudspeaker: "none"},
 		"warning_set": &alerts.WarningSet{Warning: warning, Version: 3, Asked: 1, Round: 2, Ended: true, Terms: alerts.WarningTerms{
 			Hazard: "flood", Level: "red", Issuer: "县防指", Advice: "转移", Until: 1_800_000_000, Villages: []string{"a"}, Move: true, Calls: true, Drill: true,

@@ -72,7 +72,7 @@ type stationFlags struct {
 	Advertise string `help:"Name or address at which other stations reach this one, if it is not the machine's own: for example a router that forwards the mesh port. The port defaults to that of --mesh." placeholder:"HOST[:PORT]"`
 	URL       string `help:"Address at which people open the station, such as https://hancun-post.yongqing.example. The station needs its own name, and a certificate for it: its own, or one from the county." placeholder:"URL"`
 	ACME      string `help:"Get and renew the certificate for --url by ACME, and accept the authority's terms: letsencrypt, letsencrypt-staging, or the URL of a directory." placeholder:"DIRECTORY"`
-	Voter     string `help:"Whether the station votes on its cell's record: auto (the default: a post or centre at once, any other station after a day without interruption), prefer (at once; the default in a demo) or never." placeholder:"auto|prefer|never"`
+	Voter     string `help:"Whether the station votes on its cell's record: auto (the default: a post or centre at once, any other station if an admin names it), prefer (at once; the default in a demo) or never." placeholder:"auto|prefer|never"`
 	// Its default follows --http, so that two stations on one machine do not share it.
 	Kiosk string `help:"Address for the station's own kiosk, on this machine only. The default port is that of --http minus 10, such as 127.0.0.1:8070." placeholder:"HOST:PORT"`
 }

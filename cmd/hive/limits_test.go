@@ -188,6 +188,7 @@ var limitSources = map[string]string{
 	"calls of a telephone line at once":                 "node/internal/host/config MaxLines",
 	"SIP packets of a telephone line":                   "node/internal/notify/sipline maxPackets paceWindow maxOutbox",
 	"people of one wave who go to the webhook":          "node/internal/notify maxPerWave",
+	"a budget under Settings":                           "alerts MaxBudget",
 	"texts of one SIM card":                             "node/internal/host/config DefaultCardPerHour DefaultCardPerDay",
 	"changes of an answer by push, text or key":         "node/internal/notify/bell maxAnswers",
 	"missed calls passed to the desk":                   "node/internal/notify/lifeline missedAtOnce missedEvery",

@@ -36,7 +36,7 @@ stations require the county's signature. In that case, give --authority the file
 of the station that holds the authority. The authority's key stays on the machine where you run the command.
 
 The record then continues in a new epoch, with the named stations as voters. Posts and centres become voters automatically;
-other stations do so after a day without interruption, or with voter: prefer.
+other stations do so if an admin has named them on the stations page, or with voter: prefer.
 
 If lost stations do return, they follow the new epoch. Events that only they had recorded are judged again and recorded as
 new, so a decision that was accepted may now be refused. If the stations may return soon, wait for them instead. If two

@@ -180,7 +180,7 @@ station is left, run hive recover there instead, because it has more data than a
     hive serve --config DIR/station.yaml
 
 The records of all cells in the file continue in a new epoch, with this station as their only voter. Other stations join as
-usual and become voters of their cells: posts and centres at once, others after a day or with voter: prefer. This station
+usual and become voters of their cells: posts and centres at once, others if named or with voter: prefer. This station
 gives up its vote in another cell once three other stations vote there. If an old station does return, it follows the new
 epoch, and events that only it had are then recorded. Cells that are not in the file are not restored; see hive snapshot
 save.

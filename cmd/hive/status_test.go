@@ -14,10 +14,10 @@ func TestStatusSpeaksChinese(t *testing.T) {
 	var out string
 	until(t, 20*time.Second, "the station warns of its voters", func() bool {
 		out, _ = hive(t, "status")
-		return strings.Contains(out, "! 片区 lianhe 可靠的投票站点不足三个，停一个就可能中断记录（片区里没有其他站点）。村里的设备连续运行满一天就能投票。等不及的，请")
+		return strings.Contains(out, "可靠的投票站点不足三个：联合派出所再停一个，记录就可能中断。")
 	})
 	_, body, _ := strings.Cut(out, "\n") // the first line has the build's version
-	if words := english.FindString(typed.ReplaceAllString(strings.ReplaceAll(body, "voter: prefer", ""), "")); words != "" {
+	if words := english.FindString(typed.ReplaceAllString(body, "")); words != "" {
 		t.Errorf("it says %q:\n%s", words, out)
 	}
 	for _, want := range []string{"证书有效期至", "\n成员\n", "联合派出所 在线", "未检查", "lianhe 主站点 lianhe-post"} {

@@ -9,6 +9,7 @@ type CountyHealth struct {
 	Collects bool             `json:"collects" doc:"it is a post or centre; any other station has only its own report"`
 	CutOff   bool             `json:"cut_off" doc:"it reaches hardly any station, so it blames none of them"`
 	Stations []StationHealth  `json:"stations" doc:"those with trouble first, planned ones last"`
+	Cells    []CellVotes      `json:"cells,omitempty" doc:"those that the answering station follows, once boxes can be named"`
 }
 
 // The states of a station.
@@ -34,6 +35,10 @@ type StationHealth struct {
 	Older       bool               `json:"older,omitempty" doc:"its program is too old to send reports"`
 	Outdated    bool               `json:"outdated,omitempty" doc:"its program has an earlier format than this station's"`
 	Retired     bool               `json:"retired,omitempty" doc:"it had a box, which was replaced or expelled, and has no new one yet"`
+
+	Vote     string   `json:"vote,omitempty" enum:"voting,may_vote,voting_until_replaced" doc:"may_vote: it is a spare, or its cell is not followed here"`
+	DutyPost string   `json:"duty_post,omitempty" doc:"the name of the post whose duty telephone it rings when it is cut off"`
+	Written  []string `json:"written,omitempty" doc:"the settings that its own station.yaml overrules"`
 
 	ClockAhead *int64 `json:"clock_ahead,omitempty" doc:"of a post or centre in reach: seconds by which its machine's clock is ahead of the answering station's time"`
 

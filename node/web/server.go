@@ -65,13 +65,14 @@ type Config struct {
 	Changes  ChangeHistory // who changed what; nil: this station does not say
 	CatchUp  func()        // puts recorded rules, territory and stations in force; nil: they are as soon as they are recorded
 
-	StationHealth StationHealth // nil: this station does not know it
-	ModemTests    ModemTests    // nil: no modem can be tested from here
-	LineTests     ModemTests    // nil: no telephone line can
-	Maintenance   maintenance   // nil: no station can be looked into from here
-	Covered       CoveredStore  // nil: this station keeps no covered ground
-	Warnings      warnings      // nil: this station keeps no warnings
-	Costs         costs         // nil: this station knows of no texts or calls
+	StationHealth StationHealth   // nil: this station does not know it
+	ModemTests    ModemTests      // nil: no modem can be tested from here
+	LineTests     ModemTests      // nil: no telephone line can
+	Settings      stationSettings // nil: this station keeps none
+	Maintenance   maintenance     // nil: no station can be looked into from here
+	Covered       CoveredStore    // nil: this station keeps no covered ground
+	Warnings      warnings        // nil: this station keeps no warnings
+	Costs         costs           // nil: this station knows of no texts or calls
 
 	AccessLog      accessLog      // nil: this station keeps no log of access
 	TrustedProxies []netip.Prefix // whose X-Forwarded-For is believed, besides this machine's
@@ -194,7 +195,8 @@ func New(cfg Config) *Server {
 		modemTestServer{cfg.ModemTests},
 		lineTestServer{modemTestServer{cfg.LineTests}},
 		maintenanceServer{cfg.Maintenance},
-		stationHealthServer{cfg.StationHealth, p.county},
+		settingsServer{cfg.Settings},
+		stationHealthServer{cfg.StationHealth, p.county, cfg.Settings},
 		coveredServer{cfg.Covered, p.county, p.incidents},
 		warningServer{p.warnings},
 		newSlipServer(p),

@@ -26,8 +26,9 @@ type StationHealth interface {
 }
 
 type stationHealthServer struct {
-	health StationHealth // may be nil
-	county County
+	health   StationHealth // may be nil
+	county   County
+	settings stationSettings // may be nil
 }
 
 func (s stationHealthServer) routes(r *router) {
@@ -53,6 +54,9 @@ func (s stationHealthServer) list(_ context.Context, c *call, _ *struct{}) (*sta
 		return nil, api.NewProblem(http.StatusNotFound, "no_route", "this station does not know the health of stations", "ask a police post or centre")
 	}
 	out := &stationHealthOutput{CacheControl: "no-store", Body: s.health.Look()}
+	if s.settings != nil {
+		out.Body = s.settings.Describe(out.Body)
+	}
 	if c.who != nil && c.who.Bounds != nil {
 		territory := s.county.Territory()
 		out.Body.Stations = slices.DeleteFunc(out.Body.Stations, func(st api.StationHealth) bool {

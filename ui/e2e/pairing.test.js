@@ -87,6 +87,42 @@ async function lookInto(admin) {
   await click('关闭');
 }
 
+/** The admin gives the post its duty telephone, and the box a budget and a vote. */
+async function configure(admin) {
+  const dialog = admin.getByRole('dialog');
+  const click = (name) => dialog.getByRole('button', { name, exact: true }).click();
+  const [post, card] = ['韩村派出所', '辛屯'].map((name) => admin.getByRole('article', { name }));
+  await post.getByText('还没有填值班电话').waitFor();
+  await post.getByRole('button', { name: '设置' }).click();
+  await dialog.getByLabel('值班电话').fill('1390000011');
+  await click('保存');
+  await dialog.getByRole('alert').getByText('手机号应为 11 位').waitFor();
+  await dialog.getByLabel('值班电话').fill('0316-6620110');
+  await click('保存');
+  await card.getByText('用韩村派出所的').waitFor();
+
+  await admin.getByRole('button', { name: '指定', exact: true }).click();
+  await dialog.getByText('3.5 GB').waitFor();
+  await dialog.getByLabel('哪一台').selectOption({ index: 1 });
+  await shot(admin, 'name-voter');
+  await click('指定');
+  await card.getByText('备用').waitFor();
+
+  await card.getByRole('button', { name: '设置' }).click();
+  assert.ok(await dialog.getByLabel('参加投票').isChecked());
+  await dialog.getByLabel('参加投票').uncheck();
+  await dialog.getByLabel('每天短信').fill('50');
+  await dialog.getByLabel('每天电话').fill('5');
+  await dialog.getByLabel('每天电话').fill('');
+  await shot(admin, 'box-settings');
+  assert.deepEqual(await violations(admin, allButColours), []);
+  await click('保存');
+  await card.getByText('备用').waitFor({ state: 'detached' });
+  await card.getByRole('button', { name: '设置' }).click();
+  assert.equal(await dialog.getByLabel('每天短信').inputValue(), '50');
+  await click('关闭');
+}
+
 test('a box is paired by its code, reset, and paired with another village', { timeout: 180_000 }, async () => {
   const admin = await device(browser, { viewport: { width: 1280, height: 800 } }, failures);
   const kiosk = await device(browser, { viewport: { width: 1280, height: 800 } }, failures);
@@ -138,6 +174,7 @@ test('a box is paired by its code, reset, and paired with another village', { ti
   await click('关闭');
   await admin.setViewportSize({ width: 1280, height: 720 });
   await lookInto(admin);
+  await configure(admin);
   const card = admin.getByRole('article', { name: '辛屯' });
   await card.getByRole('button', { name: '更换或清退' }).click();
   await dialog.getByText('这台设备怎么了？').waitFor();

@@ -47,7 +47,7 @@ func (c *County) Propose(which alerts.Kind, text []byte, isPerson func(alerts.Pe
 // from other stations do not count, since their parts may never arrive.
 func (c *County) CheckTurn(by alerts.Subject, clientID string, b alerts.Body) error {
 	switch b.(type) {
-	case *alerts.ConfigSet, *alerts.RegisterSet, *alerts.MapSet:
+	case *alerts.ConfigSet, *alerts.RegisterSet, *alerts.MapSet, *alerts.SettingsSet:
 	default:
 		return nil
 	}

@@ -55,10 +55,10 @@ func (c *County) CurrentHome(home alerts.StationID) alerts.StationID {
 	if _, gone := c.keyring.Revocation(home); !gone {
 		return home
 	}
-	now, first := home, c.firstInPlaceOf(home)
+	now, first := home, c.FirstInPlaceOf(home)
 	for _, who := range c.keyring.Stations() { // not peer.Members: events are judged while the cluster is still opening
 		s := who.Station
-		if compareInLine(s, now) > 0 && c.firstInPlaceOf(s) == first {
+		if compareInLine(s, now) > 0 && c.FirstInPlaceOf(s) == first {
 			now = s
 		}
 	}
@@ -79,10 +79,10 @@ func (c *County) Replaced() map[alerts.StationID]alerts.StationID {
 // Predecessors returns the stations of its own kind that had a station's place before it, the latest first. It need not have
 // joined yet.
 func (c *County) Predecessors(who trust.Who) (before []alerts.StationID) {
-	first := c.firstInPlaceOf(who.Station)
+	first := c.FirstInPlaceOf(who.Station)
 	for _, gone := range c.keyring.Revocations() {
 		was, _ := c.keyring.Who(gone.Station)
-		if was.Kind == who.Kind && compareInLine(gone.Station, who.Station) < 0 && c.firstInPlaceOf(gone.Station) == first {
+		if was.Kind == who.Kind && compareInLine(gone.Station, who.Station) < 0 && c.FirstInPlaceOf(gone.Station) == first {
 			before = append(before, gone.Station)
 		}
 	}
@@ -95,9 +95,9 @@ func compareInLine(a, b alerts.StationID) int {
 	return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b))
 }
 
-// firstInPlaceOf returns the station with which a line of successors began: village for village-2 and village-3, unless
+// FirstInPlaceOf returns the station with which a line of successors began: village for village-2 and village-3, unless
 // they are original stations with such names.
-func (c *County) firstInPlaceOf(s alerts.StationID) alerts.StationID {
+func (c *County) FirstInPlaceOf(s alerts.StationID) alerts.StationID {
 	first := config.SuccessorOf(s)
 	_, original := c.list.Load().byID[s]
 	if _, gone := c.keyring.Revocation(first); original || !gone {

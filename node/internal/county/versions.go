@@ -103,7 +103,7 @@ func (c *County) applyTree() (changed bool) {
 func (c *County) WithFirsts(listed []alerts.ListedStation) []alerts.ListedStation {
 	listed = slices.Clone(listed)
 	for k, s := range listed {
-		if first := c.firstInPlaceOf(s.ID); first != s.ID {
+		if first := c.FirstInPlaceOf(s.ID); first != s.ID {
 			listed[k].First = first
 		}
 	}

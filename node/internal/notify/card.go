@@ -30,13 +30,13 @@ func (c *card) since(t time.Time) int {
 
 // cardLeftLocked returns how many more texts the card may send after a wait, within so many percent of its limits.
 func (n *Notifier) cardLeftLocked(percent int, after time.Duration) int {
-	perHour := *cmp.Or(n.cfg.Settings.CardPerHour, new(config.DefaultCardPerHour))
+	perHour := *cmp.Or(n.cfg.InForce().CardPerHour, new(config.DefaultCardPerHour))
 	return max(min(perHour*percent/100-n.card.since(n.bell.Now().Add(after-time.Hour)), n.cardDayLocked(percent, after)), 0)
 }
 
 // cardDayLocked is cardLeftLocked without the limit of an hour.
 func (n *Notifier) cardDayLocked(percent int, after time.Duration) int {
-	set := &n.cfg.Settings
+	set := n.cfg.InForce()
 	perDay := *cmp.Or(set.CardPerDay, new(max(config.DefaultCardPerDay, *cmp.Or(set.SMSPerDay, new(0)))))
 	return max(perDay*percent/100-n.card.since(n.bell.Now().Add(after-24*time.Hour)), 0)
 }

@@ -224,7 +224,7 @@ func (n *Notifier) sentElsewhere(i *alerts.Incident, s summoned, way string) boo
 // numberOf returns a recipient's number in its plain spelling, or "". The contacts file comes before the register.
 func (n *Notifier) numberOf(who alerts.PersonID) string {
 	if who == dutyNumber {
-		return sheet.PlainPhone(n.cfg.Settings.DutyNumber)
+		return sheet.PlainPhone(n.cfg.InForce().DutyNumber)
 	}
 	if n.Lists(who) {
 		return sheet.PlainPhone(n.contacts[who][api.BySMS])

@@ -41,7 +41,7 @@ func TestMistakesInTheContacts(t *testing.T) {
 	if c, _, err := LoadContacts(path); err != nil || c["vol-gao"]["sms"] == "" {
 		t.Errorf("%v %v", c, err)
 	}
-	for what, c := range map[string]config.Notifiers{"a duty number without a modem": {DutyNumber: "03166620110"}, "nothing to reach them over": {Contacts: path}, "no secret": {Webhook: "https://x", Contacts: path}} {
+	for what, c := range map[string]config.Notifiers{"a duty number that is none": {DutyNumber: "值班室"}, "nothing to reach them over": {Contacts: path}, "no secret": {Webhook: "https://x", Contacts: path}} {
 		if c.Check() == nil {
 			t.Errorf("%s was taken", what)
 		}

@@ -52,6 +52,8 @@ type Config struct {
 	Monitor  *monitor.Monitor
 	Warnings *warning.Room
 
+	// InForce returns Settings with the budgets and the duty number that count now; nil: those of Settings.
+	InForce func() config.Notifiers
 	// OpenModem opens the device of Settings.SMS; nil: it is a serial line.
 	OpenModem func(device string) (io.ReadWriteCloser, error)
 	// PassOn takes what comes to the station's number and is no answer, as lifeline.Line.Take does.
@@ -105,6 +107,9 @@ type Notifier struct {
 
 // New returns a notifier that sends nothing before Start.
 func New(cfg Config) *Notifier {
+	if cfg.InForce == nil {
+		cfg.InForce = func() config.Notifiers { return cfg.Settings }
+	}
 	n := &Notifier{
 		cfg: cfg, bell: cfg.Bell, log: cfg.Monitor.PrivateLog().Named("carriers"),
 		ladders: map[ladderKey]*ladder{}, alarms: map[alerts.IncidentID]*alarm{},

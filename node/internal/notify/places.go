@@ -87,7 +87,7 @@ func (n *Notifier) unreachedHere(a *alarm) bool {
 // station even for a discreet incident: the post has no other way to learn where. No budget holds it back,
 // only a source's share.
 func (n *Notifier) tellDutyNumberLocked(a *alarm, now time.Time) {
-	if n.cfg.Settings.DutyNumber == "" || a.Station != n.bell.Self.Station {
+	if a.Station != n.bell.Self.Station || n.numberOf(dutyNumber) == "" {
 		return
 	}
 	recorded := !a.Log[0].Provisional || a.KnownRecorded

@@ -25,7 +25,7 @@ const (
 
 // sizeOf returns a way's messages a day, and whether that is a budget, which limits confirmed alarms too.
 func (n *Notifier) sizeOf(way string) (size int, budget bool) {
-	switch set := n.cfg.Settings; way {
+	switch set := n.cfg.InForce(); way {
 	case api.BySMS:
 		return *cmp.Or(set.SMSPerDay, new(config.DefaultSMSPerDay)), true
 	case api.ByCall:

@@ -36,7 +36,7 @@ func (n *Notifier) warningWaysLocked() (w presence.WarningWays) {
 		}
 		return uint32(*cmp.Or(own, &usual))
 	}
-	set := &n.cfg.Settings
+	set := n.cfg.InForce()
 	if n.line != nil && n.line.Condition().Usable {
 		w.Lines, w.LineCalls = uint16(n.way(byLine).lines), budget(byLine, set.SIP.PerWarning, config.DefaultLineCallsPerWarning)
 	}

@@ -36,6 +36,7 @@ import { enChecks } from './en/checks';
 import { enReview } from './en/review';
 import { enOffers } from './en/offers';
 import { enBox } from './en/box';
+import { enSettings } from './en/settings';
 import { enKiosk } from './en/kiosk';
 import { enReceipt } from './en/receipt';
 import { enReport } from './en/report';
@@ -95,6 +96,7 @@ export const en: Record<keyof typeof zh, string> = {
   ...enCheckIn,
   ...enLastSeen,
   ...enBox,
+  ...enSettings,
   ...enKiosk,
   ...enReceipt,
   ...enReport,

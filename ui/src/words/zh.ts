@@ -35,6 +35,7 @@ import { zhRoll } from './zh/roll';
 import { zhReview } from './zh/review';
 import { zhOffers } from './zh/offers';
 import { zhBox } from './zh/box';
+import { zhSettings } from './zh/settings';
 import { zhKiosk } from './zh/kiosk';
 import { zhReceipt } from './zh/receipt';
 import { zhReport } from './zh/report';
@@ -81,6 +82,7 @@ export const zh = {
   ...zhCheckIn,
   ...zhLastSeen,
   ...zhBox,
+  ...zhSettings,
   ...zhKiosk,
   ...zhReceipt,
   ...zhReport,

@@ -207,7 +207,7 @@ var (
 		alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindStationExpelled, alerts.KindKeyChanged, alerts.KindSealed, alerts.KindConfigPart,
 		alerts.KindRosterPlanned, alerts.KindDeskAsked, alerts.KindDeskTaken, alerts.KindMapSet, alerts.KindEntryRead, alerts.KindListsRead,
 		alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindStationsSet, alerts.KindListWordsSet, alerts.KindCardsSigned,
-		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped, alerts.KindMaintenanceAsked,
+		alerts.KindReleaseSet, alerts.KindRolloutOrdered, alerts.KindRolloutStepped, alerts.KindMaintenanceAsked, alerts.KindSettingsSet, alerts.KindSettingsWritten,
 		alerts.KindWarningSet, alerts.KindWarningAnswered, alerts.KindWarningCounted, alerts.KindWarningTried,
 		alerts.KindWarningReplied, alerts.KindWarningRead,
 		alerts.KindSectorsDrawn, alerts.KindSectorMarked, alerts.KindSectorGiven, alerts.KindWayGiven, alerts.KindStruckOut,

@@ -39,7 +39,8 @@ func withoutLogins(err error) error {
 
 const exampleLogin = "USER:PASSWORD@"
 
-func (c Inputs) check() (errs []error) {
+// Check returns the mistakes under the key inputs.
+func (c Inputs) Check() (errs []error) {
 	if c.Listen != "" {
 		at, err := netip.ParseAddrPort(c.Listen)
 		if ip := at.Addr().Unmap(); err != nil || ip.IsGlobalUnicast() && !ip.IsPrivate() {

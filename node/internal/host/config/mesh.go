@@ -42,13 +42,13 @@ func (c Station) checkAdvertise() error {
 
 // Values of the key voter.
 const (
-	VoterAuto   = "auto"   // a post or centre may vote at once, any other station after a day without interruption
+	VoterAuto   = "auto"   // a post or centre may vote, any other station if an admin has named it
 	VoterPrefer = "prefer" // it may vote at once, and is chosen before others of its class
 	VoterNever  = "never"  // it is not made a voter, and gives up its vote where that is safe
 )
 
-// Candidacy returns the key voter as gossip announces it; 0: the value is wrong. The default is auto; in a demo, which
-// does not run for a day, it is prefer. WithDefaults does not fill it in: a saved config would have the key, and the
+// Candidacy returns the key voter as gossip announces it; 0: the value is wrong. The default is auto; in a demo, where
+// nobody names a box, it is prefer. WithDefaults does not fill it in: a saved config would have the key, and the
 // release before refuses to start with it.
 func (c Station) Candidacy() gossip.Candidacy {
 	switch {

@@ -16,7 +16,7 @@ type Notifiers struct {
 	PerWarning  *int   `yaml:"per_warning,omitempty"`   // texts, and as many calls by the modem; nil: DefaultPerWarning
 	CardPerHour *int   `yaml:"card_per_hour,omitempty"` // the operator's limit of texts; nil: DefaultCardPerHour
 	CardPerDay  *int   `yaml:"card_per_day,omitempty"`  // nil: DefaultCardPerDay, or SMSPerDay if that is more
-	DutyNumber  string `yaml:"duty_number,omitempty"`   // of the police post, for when this station cannot reach it
+	DutyNumber  string `yaml:"duty_number,omitempty"`   // of the police post, for when a box cannot reach it
 	Contacts    string `yaml:"contacts,omitempty"`      // path of numbers that replace the register's
 	SIP         *SIP   `yaml:"sip,omitempty"`           // nil: there is no line
 
@@ -38,6 +38,9 @@ const (
 	DefaultCardPerDay  = 1000
 )
 
+// LeastCardLimit is the lowest limit of a card that leaves a text for alarms.
+const LeastCardLimit = 5
+
 // DefaultPerWarning is a warning's own budget at one station: a text to each responsible person of a county.
 const DefaultPerWarning = 600
 
@@ -52,10 +55,9 @@ func (c Notifiers) Check() error {
 	bad(c.Contacts != "" && c.Webhook == "" && c.SMS == "" && c.SIP == nil, "carriers：设了 contacts，还要设 webhook 或 sms 才能发消息，或设 sip 打电话",
 		"carriers: contacts needs webhook or sms to send the messages, or sip to call")
 	bad((c.Webhook != "") != (c.Secret != ""), "carriers：webhook 和 webhook_secret 都要填写", "carriers: webhook and webhook_secret must both be set")
-	bad(c.DutyNumber != "" && c.SMS == "", "carriers：duty_number 要靠短信模块拨打，请同时设置 sms", "carriers: duty_number needs sms, the modem that rings it")
 	bad(c.SMSPerDay != nil && *c.SMSPerDay < 0 || c.CallsPerDay != nil && *c.CallsPerDay < 0, "carriers：sms_per_day 和 calls_per_day 不能小于 0", "carriers: sms_per_day and calls_per_day must be 0 or more")
 	bad(c.PerWarning != nil && *c.PerWarning < 0, "carriers：per_warning 不能小于 0", "carriers: per_warning must be 0 or more")
-	bad(c.CardPerHour != nil && *c.CardPerHour < 5 || c.CardPerDay != nil && *c.CardPerDay < 5,
+	bad(c.CardPerHour != nil && *c.CardPerHour < LeastCardLimit || c.CardPerDay != nil && *c.CardPerDay < LeastCardLimit,
 		"carriers：card_per_hour 和 card_per_day 是运营商允许一张卡发的短信条数，不能小于 5",
 		"carriers: card_per_hour and card_per_day are the texts that the operator allows one card, and must be 5 or more")
 	if _, err := sheet.Digits(c.DutyNumber); err != nil {

@@ -170,7 +170,7 @@ func (c Station) Check() error {
 	}
 	errs = append(errs, c.checkWeb()...)
 	errs = append(errs, c.Notifiers.Check(), c.Backup.Check(c.Dir))
-	errs = append(errs, c.Inputs.check()...)
+	errs = append(errs, c.Inputs.Check()...)
 	_, badProxy := ParseProxies(c.TrustedProxies)
 	errs = append(errs, badProxy, c.Syslog.check())
 	return errors.Join(errs...)

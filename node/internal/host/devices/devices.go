@@ -183,8 +183,8 @@ func (m Machine) Choose(set config.Notifiers, to api.SetBoxDevices) (config.Noti
 	}
 	set.SMS = strings.Join(sms, "")
 	if set.Check() != nil {
-		return set, alerts.Mistakef("不能停用短信模块：这台设备的 station.yaml 里手写了值班电话（duty_number）或通讯录（contacts），要靠它发送。",
-			"the modem must stay: duty_number or contacts in that station.yaml needs it")
+		return set, alerts.Mistakef("不能停用短信模块：这台设备的 station.yaml 里手写了通讯录（contacts），要靠它发送。",
+			"the modem must stay: contacts in that station.yaml needs it")
 	}
 	set.Loudspeaker, err = pick(m.loudspeakers(set.Loudspeaker), to.Loudspeaker, set.Loudspeaker)
 	return set, err

@@ -81,8 +81,8 @@ func TestOnlyWhatTheMachineListsCanBeChosen(t *testing.T) {
 			t.Errorf("%+v gives %+v", to, set)
 		}
 	}
-	if _, err := m.Choose(config.Notifiers{SMS: Auto, DutyNumber: "03166620110"}, api.SetBoxDevices{Modem: None}); err == nil {
-		t.Error("a duty number is left without a modem, so the station would not start")
+	if _, err := m.Choose(config.Notifiers{SMS: Auto, Contacts: "contacts.yaml"}, api.SetBoxDevices{Modem: None}); err == nil {
+		t.Error("contacts are left without a modem, so the station would not start")
 	}
 	to := api.SetBoxDevices{Modem: "usb-2c7c-if02-port0", Loudspeaker: "card:Device"}
 	set, err := m.Choose(config.Notifiers{}, to)

@@ -29,29 +29,25 @@ const (
 
 // LAN is the listener on the station's own network, for devices that speak only plain HTTP. It shares no handler with Server.
 type LAN struct {
-	addr   string // empty: it is off
 	listen Func
 	log    *zap.Logger
-	port   atomic.Pointer[port] // nil: it was not tried
+	port   atomic.Pointer[port] // nil: it is off
 
 	mu     sync.Mutex
 	conns  int
 	byPeer map[netip.Addr]int
 }
 
-// NewLAN returns the listener for addr, which is the key inputs.listen. It opens nothing before Serve.
-func NewLAN(addr string, listen Func, mon *monitor.Monitor) *LAN {
-	l := &LAN{addr: addr, listen: listen, log: mon.Log().Named("inputs"), byPeer: map[netip.Addr]int{}}
+// NewLAN returns a listener that opens nothing before Serve.
+func NewLAN(listen Func, mon *monitor.Monitor) *LAN {
+	l := &LAN{listen: listen, log: mon.Log().Named("inputs"), byPeer: map[netip.Addr]int{}}
 	mon.Warn(l.warnings)
 	mon.Trouble(l.troubles)
 	return l
 }
 
-// Serve answers with h until stop is called. An address that does not open is tried again in the background.
-func (l *LAN) Serve(h http.Handler) (stop func() error) {
-	if l.addr == "" {
-		return func() error { return nil }
-	}
+// Serve answers at addr with h until stop is called. An address that does not open is tried again in the background.
+func (l *LAN) Serve(addr string, h http.Handler) (stop func() error) {
 	server := &http.Server{
 		Handler: h, ReadHeaderTimeout: headerTimeout, ReadTimeout: lanRequestTime, WriteTimeout: lanRequestTime, IdleTimeout: lanIdleTime,
 		MaxHeaderBytes: maxLANHeader, ConnState: l.admit, ErrorLog: zap.NewStdLog(l.log),
@@ -59,7 +55,7 @@ func (l *LAN) Serve(h http.Handler) (stop func() error) {
 	ctx, cancel := context.WithCancel(context.Background())
 	var wg sync.WaitGroup
 	keepTrying(ctx, &wg, func() bool {
-		open, err := l.listen("tcp", l.addr)
+		open, err := l.listen("tcp", addr)
 		if err != nil {
 			if l.port.Swap(&port{err: err}) == nil {
 				l.log.Warn("address for inputs cannot be opened; retrying", zap.Error(err))
@@ -72,6 +68,7 @@ func (l *LAN) Serve(h http.Handler) (stop func() error) {
 	})
 	return func() error {
 		cancel()
+		defer l.port.Store(nil)
 		defer wg.Wait()
 		return shutDown(server)
 	}

@@ -51,11 +51,11 @@ func (c disguised) RemoteAddr() net.Addr {
 
 func serveLAN(t *testing.T, box *memnet.Host) site {
 	s := site{t: t, box: box, mon: monitor.New("xinzhuang", zap.NewNop()), from: make(chan string, 1)}
-	s.LAN = NewLAN(box.Addr(8071), func(_, addr string) (net.Listener, error) {
+	s.LAN = NewLAN(func(_, addr string) (net.Listener, error) {
 		l, err := box.Listen(addr)
 		return disguising{l, s.from}, err
 	}, s.mon)
-	stop := s.Serve(http.NotFoundHandler())
+	stop := s.Serve(box.Addr(8071), http.NotFoundHandler())
 	t.Cleanup(func() {
 		if err := stop(); err != nil {
 			t.Error(err)

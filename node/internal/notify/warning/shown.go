@@ -127,8 +127,8 @@ func tally(entries []entry) *api.WarningTally {
 
 func (r *Room) shownDuty(one roll, d duty) *api.WarningDuty {
 	out := &api.WarningDuty{Answer: d.answer, LacksWords: d.lacksWords && d.answer == gotIt, Silent: names(d.silent)}
-	if r.cfg.DutyNumber != "" && len(d.own) > 0 { // a box holds the numbers of its own people only
-		out.Township = &api.WarningPerson{Name: "派出所值班室", Phone: r.cfg.DutyNumber, Role: alerts.Dispatcher}
+	if r.cfg.DutyNumber != nil && r.cfg.DutyNumber() != "" && len(d.own) > 0 { // a box holds the numbers of its own people only
+		out.Township = &api.WarningPerson{Name: "派出所值班室", Phone: r.cfg.DutyNumber(), Role: alerts.Dispatcher}
 	}
 	for _, e := range d.own {
 		v := api.DutyVillage{ID: e.id, Name: e.Name, Numbers: r.shownNumbers(one.book, e.id)}

@@ -46,8 +46,8 @@ type Config struct {
 	Presence    *presence.Tracker
 	Reads       *readlog.Log
 	Texts       *attachments.Store
-	DutyNumber  string // of the police post; may be empty
-	Loudspeaker bool   // this station has one
+	DutyNumber  func() string // of the police post; may be nil
+	Loudspeaker bool          // this station has one
 	// LineLacks returns why the lines cannot say a warning, or nil.
 	LineLacks func(alerts.WarningTerms) error
 	// RaiseCall raises a missed call, in the category that the county has for those.

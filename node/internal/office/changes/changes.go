@@ -112,7 +112,7 @@ func subjectOf(kind alerts.Kind) api.ChangeSubject {
 	case alerts.KindMapSet:
 		return api.ChangeOfMap
 	case alerts.KindCellChanged, alerts.KindStationPlaced, alerts.KindPhraseSet, alerts.KindInputSet, alerts.KindListWordsSet, alerts.KindReleaseSet, alerts.KindRolloutOrdered,
-		alerts.KindMaintenanceAsked:
+		alerts.KindMaintenanceAsked, alerts.KindSettingsSet:
 		return api.ChangeOfOther
 	}
 	return ""

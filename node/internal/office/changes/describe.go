@@ -68,6 +68,9 @@ func (h *History) describe(d *alerts.Directory, batch []step, stations stationNa
 		}
 	case *alerts.RolloutOrdered:
 		line = alerts.Textf("升级：%s", "upgrade: %s", rolloutOrders[b.Order])
+	case *alerts.SettingsSet:
+		before, _ := s.previous.(*alerts.SettingsSet)
+		return describeSettings(cmp.Or(before, new(alerts.SettingsSet)).Settings, b.Settings, stations.of(b.Place))
 	case *alerts.MaintenanceAsked:
 		return describeMaintenance(b, stations.of(b.Station))
 	}
@@ -142,6 +145,42 @@ func describeMaintenance(b *alerts.MaintenanceAsked, station alerts.Text) (lines
 	}
 	if b.Loudspeaker != "" {
 		lines = append(lines, alerts.Textf("%s：大喇叭选了“%s”", "%s: chosen as its loudspeaker: %s", station, devices.Name(b.Loudspeaker)))
+	}
+	return lines
+}
+
+// describeSettings gives the old value too, by which a slip can be taken back.
+func describeSettings(before, after alerts.StationSettings, station alerts.Text) (lines []alerts.Text) {
+	none := alerts.Textf("未填", "not set")
+	text := func(s string) alerts.Text { return cmp.Or(alerts.Text{Zh: s, En: s}, none) }
+	number := func(n *int) alerts.Text {
+		if n == nil {
+			return none
+		}
+		return alerts.Textf("%d", "%d", *n)
+	}
+	changed := func(zh, en string, from, to alerts.Text) {
+		if from != to {
+			lines = append(lines, alerts.Textf("%s：%s %s → %s", "%s: %s %s → %s", station, alerts.Text{Zh: zh, En: en}, from, to))
+		}
+	}
+	changed("值班电话", "duty telephone", text(before.DutyNumber), text(after.DutyNumber))
+	changed("每天短信", "texts a day", number(before.SMSPerDay), number(after.SMSPerDay))
+	changed("每天电话", "calls a day", number(before.CallsPerDay), number(after.CallsPerDay))
+	changed("每次预警", "texts for a warning", number(before.PerWarning), number(after.PerWarning))
+	changed("运营商每小时", "operator's texts an hour", number(before.CardPerHour), number(after.CardPerHour))
+	changed("运营商每天", "operator's texts a day", number(before.CardPerDay), number(after.CardPerDay))
+	changed("局域网端口", "listener for inputs", text(before.Listen), text(after.Listen))
+	changed("MQTT 服务器", "MQTT broker", text(before.Broker), text(after.Broker))
+	switch {
+	case after.Voter == nil || before.Voter != nil && *before.Voter == *after.Voter:
+	case *after.Voter:
+		lines = append(lines, alerts.Textf("%s：指定参加投票", "%s was named as a voter", station))
+	default:
+		lines = append(lines, alerts.Textf("%s：不再参加投票", "%s is to vote no more", station))
+	}
+	if lines == nil {
+		lines = append(lines, alerts.Textf("%s：保存了设置", "%s: its settings were saved", station))
 	}
 	return lines
 }

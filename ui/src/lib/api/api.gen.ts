@@ -3355,6 +3355,13 @@ export interface Trouble {
   code: string;
   text: Text;
 }
+export interface BrokerLogin {
+  password: string;
+  /**
+   * empty: none
+   */
+  user: string;
+}
 export interface Bulletin {
   /**
    * seconds within which a new proposal is to be answered; absent: nothing is promised
@@ -3694,6 +3701,22 @@ export interface CellView {
    * configured number of voters; absent: chosen by the number of stations
    */
   voters?: number;
+}
+export interface CellVotes {
+  /**
+   * those that are up and could be named
+   */
+  boxes: string[];
+  cell: string;
+  /**
+   * how many more must be up and allowed to vote, for three
+   */
+  lacks: number;
+  /**
+   * one more is ready to replace a voter
+   */
+  spare: boolean;
+  voters: string[];
 }
 export interface CellsResponse {
   cells: CellView[];
@@ -4152,6 +4175,10 @@ export interface CountyChanges {
 export interface CountyHealth {
   at: string;
   /**
+   * those that the answering station follows, once boxes can be named
+   */
+  cells?: CellVotes[];
+  /**
    * it is a post or centre; any other station has only its own report
    */
   collects: boolean;
@@ -4173,6 +4200,10 @@ export interface StationHealth {
    * of a post or centre in reach: seconds by which its machine's clock is ahead of the answering station's time
    */
   clock_ahead?: number;
+  /**
+   * the name of the post whose duty telephone it rings when it is cut off
+   */
+  duty_post?: string;
   id: string;
   kind: string;
   last_contact?: string;
@@ -4213,6 +4244,14 @@ export interface StationHealth {
    * the relays that led to it at the last contact
    */
   via?: string[];
+  /**
+   * may_vote: it is a spare, or its cell is not followed here
+   */
+  vote?: 'voting' | 'may_vote' | 'voting_until_replaced';
+  /**
+   * the settings that its own station.yaml overrules
+   */
+  written?: string[];
 }
 export interface OperatorText {
   at: string;
@@ -8187,6 +8226,37 @@ export interface SetMapResponse {
    */
   pin?: string;
   sent: number;
+}
+export interface SetSettings {
+  login?: BrokerLogin;
+  settings: StationSettings;
+}
+export interface StationSettings {
+  /**
+   * mqtt://HOST:PORT, without user and password
+   */
+  broker?: string;
+  calls_per_day?: number;
+  card_per_day?: number;
+  card_per_hour?: number;
+  /**
+   * of a post or centre; every station gets it
+   */
+  duty_number?: string;
+  /**
+   * for inputs, such as 0.0.0.0:8071
+   */
+  listen?: string;
+  per_warning?: number;
+  sms_per_day?: number;
+  /**
+   * of a box. True: it is named, and votes when its cell needs it; false: it gives up its vote; absent: it keeps a vote that it has
+   */
+  voter?: boolean;
+}
+export interface SettingsForm {
+  settings: StationSettings;
+  usual: StationSettings;
 }
 export interface ShownLandmark {
   /**

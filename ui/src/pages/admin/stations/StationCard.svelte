@@ -4,6 +4,7 @@
   import { timeOf } from '../../../lib/time/times';
   import { chosen, say } from '../../../words/words.svelte';
   import { caveatOf, factsOf, hasBox, lacksPhrases, offersModemTest, type Tested } from '../health';
+  import { settingFacts } from './settings';
 
   // One station: what to do about it, then what is known of it.
   interface Props {
@@ -17,11 +18,12 @@
     /** Absent for somebody who may not look into boxes here. */
     lookInto: ((station: StationHealth) => void) | undefined;
     retire: ((station: StationHealth) => void) | undefined;
+    configure: ((station: StationHealth) => void) | undefined;
     test: (station: StationHealth, device: Tested) => void;
   }
-  const { station: s, now, cutOff, disputed, nameOf, pair, lookInto, retire, test }: Props = $props();
+  const { station: s, now, cutOff, disputed, nameOf, pair, lookInto, retire, configure, test }: Props = $props();
 
-  const facts = $derived(factsOf(s, now, nameOf, disputed));
+  const facts = $derived([...factsOf(s, now, nameOf, disputed), ...settingFacts(s)]);
   const caveat = $derived(caveatOf(s, now, cutOff));
 </script>
 
@@ -32,6 +34,7 @@
     <span class="state {s.state}">{say(`health.state.${s.state}`)}</span>
     {#if !hasBox(s) && !isTrusted(s.kind)}<button type="button" onclick={() => pair(s.id)}>{say('pair.this')}</button>{/if}
     {#if lookInto && s.state === 'up' && !s.older}<button type="button" onclick={() => lookInto(s)}>{say('maintenance.look')}</button>{/if}
+    {#if configure}<button type="button" onclick={() => configure(s)}>{say('settings.open')}</button>{/if}
     {#if offersModemTest(s)}<button type="button" onclick={() => test(s, 'modem')}>{say('modem.test')}</button>{/if}
     {#if lacksPhrases(s.troubles)}
       <button type="button" onclick={() => (location.hash = 'speaker.tab/line')}>{say('line.record')}</button>

@@ -15,10 +15,12 @@
   import PairBox from './PairBox.svelte';
   import type { Registry } from '../registry.svelte';
   import RetireBox from './RetireBox.svelte';
+  import SettingsDialog from './SettingsDialog.svelte';
   import StationCard from './StationCard.svelte';
   import StationMap from './StationMap.svelte';
   import TimeDialog from './TimeDialog.svelte';
   import TroubleMatters from '../TroubleMatters.svelte';
+  import VotersAsked from './VotersAsked.svelte';
   import WarningsHeldUp from './WarningsHeldUp.svelte';
 
   // How every station is, those with trouble first.
@@ -46,6 +48,7 @@
   /** The station to pair a box with; empty while none is chosen. */
   let pairing = $state<string>();
   let looking = $state.raw<StationHealth>();
+  let configuring = $state.raw<StationHealth>();
   let retiring = $state.raw<Pick<StationHealth, 'id' | 'name' | 'township'>>();
   let testing = $state.raw<{ station: StationHealth; device: Tested }>();
   let confirming = $state(false);
@@ -82,6 +85,7 @@
 
   const pair = (id: string): void => void (pairing = id);
   const lookInto = $derived(health?.collects && !readOnly ? (s: StationHealth): void => void (looking = s) : undefined);
+  const configure = $derived(health?.collects && !readOnly ? (s: StationHealth): void => void (configuring = s) : undefined);
   const test = (station: StationHealth, device: Tested): void => void (testing = { station, device });
 
   const retire = $derived(health?.collects && !readOnly ? beginRetiring : undefined);
@@ -98,6 +102,11 @@
 
   function endPairing(): void {
     pairing = undefined;
+    void refresh();
+  }
+
+  function endConfiguring(): void {
+    configuring = undefined;
     void refresh();
   }
 
@@ -139,6 +148,7 @@
   {#if health}
     {#if !health.collects}<p class="notice">{say('health.elsewhere')}</p>{/if}
     <WarningsHeldUp {client} {nameOf} />
+    {#if configure && !cutOff}<VotersAsked {client} cells={health.cells ?? []} stations={all} named={refresh} />{/if}
     {#if disputing || all.some(hasOtherTime)}
       <p class="notice">
         {confirmed ? say('time.confirmed') : say(disputing ? 'time.disputed' : 'time.differs', { n: disputing })}
@@ -160,7 +170,7 @@
             {#each legend as [shape, colour, word] (word)}<span><span style:color="var({colour})">{shape}</span> {say(word)}</span>{/each}
           </p>
           <p class="quiet">{say('health.legend')} {unplaced ? say('health.unplaced', { n: unplaced }) : ''}</p>
-          <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {test} />{/if}</div>
+          <div bind:this={details}>{#if tapped}<StationCard station={tapped} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {configure} {test} />{/if}</div>
         </div>
       </div>
     {:else}
@@ -168,7 +178,7 @@
         <Paged all={shown} size={50}>
           {#snippet children(page)}
             <ul>
-              {#each page as s (s.id)}<li><StationCard station={s} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {test} /></li>{/each}
+              {#each page as s (s.id)}<li><StationCard station={s} {now} {cutOff} disputed={disputing > 0} {nameOf} {pair} {lookInto} {retire} {configure} {test} /></li>{/each}
             </ul>
           {/snippet}
         </Paged>
@@ -180,6 +190,7 @@
 
 {#if pairing !== undefined}<PairBox {client} station={pairing} retire={beginRetiring} close={endPairing} />{/if}
 {#if looking}<BoxDialog {client} station={looking} close={() => (looking = undefined)} />{/if}
+{#if configuring}<SettingsDialog {client} station={configuring} close={endConfiguring} />{/if}
 {#if retiring}<RetireBox {client} station={retiring} pair={endRetiring} close={() => endRetiring()} />{/if}
 {#if confirming}<TimeDialog {client} stations={all} done={endConfirming} close={() => (confirming = false)} />{/if}
 {#if testing}<ModemDialog {client} {...testing} close={() => (testing = undefined)} />{/if}
