@@ -11,7 +11,7 @@ import (
 // Whoever adds a paragraph chooses one to remove; whoever shortens a page lowers its budget.
 var wordBudgets = map[string]int{
 	"assessment":     1023,
-	"backup":         2151,
+	"backup":         1200,
 	"begin":          754,
 	"bell":           2600,
 	"boxes":          2120,
@@ -37,7 +37,6 @@ var wordBudgets = map[string]int{
 	"phone":          1700,
 	"privacy":        1600,
 	"promises":       1708,
-	"release-key":    1260,
 	"repair":         1700,
 	"rules":          1250,
 	"search":         1200,
@@ -46,7 +45,7 @@ var wordBudgets = map[string]int{
 	"sheet-phone":    200,
 	"station":        1725,
 	"territory":      1250,
-	"upgrade":        3119,
+	"upgrade":        1700,
 	"village":        1300,
 	"warnings":       1100,
 	"watching":       2513,

@@ -86,7 +86,7 @@ func (s seats) firstTownship() []act {
 		s.spare.newMachine(),
 		s.spare.example("kiosk-box", "reboot").reboots(),
 		s.spare.does(bringKey),
-		s.spare.example("release-key", "apt-get install"),
+		s.spare.example("upgrade", "apt-get install"),
 		s.spare.switchOff(),
 	}
 }
@@ -189,7 +189,7 @@ func (s seats) upkeep() []act {
 func (s seats) upgrade() []act {
 	const page = "upgrade"
 	return []act{
-		s.post.example(page, "hive snapshot save"),
+		s.centre.example(page, "hive backup").prints("is written and checked"),
 		s.post.example(page, "hive drain"),
 		s.post.notes("VERSION", "echo "+manualVersion),
 		s.post.example(page, "dpkg -i hive_VERSION"),
@@ -200,10 +200,10 @@ func (s seats) upgrade() []act {
 		s.post.notes("VERSION", "echo "+firstVersion),
 		s.post.awaits(isReady + "; " + sees("dongcun")),
 
-		s.trial.example("release-key", "hive release key"),
-		s.office.example("release-key", "hive release sign"),
+		s.trial.example("upgrade", "hive release key"),
+		s.office.example("upgrade", "hive release sign"),
 		s.office.does("rm hive*.deb; cp hive-1.2.0.release " + stickDir), // tar must not write through the links to the stick
-		s.office.example("release-key", "minisign").prints("verified"),
+		s.office.example("upgrade", "minisign").prints("verified"),
 	}
 }
 
@@ -215,7 +215,7 @@ func (s seats) repair() []act {
 		s.centre.example("backup", "--check").prints("The backup is whole"),
 		s.centre.notes("BACKUP.tar.age", "ls /mnt/backup/hive/*T??????.tar.age | tail -n 1"),
 		s.office.example("backup", "age --decrypt"),
-		s.office.does("test -s snapshot.hive -a -s backup.json"),
+		s.office.does("cat snapshot/* >snapshot.hive; test -s snapshot.hive -a -s backup.json"),
 		s.centre.does("echo '" + password + "' >passphrase.txt"),
 		s.centre.does("hive snapshot save snapshot.hive && hive authority export --to authority.key --passphrase-file passphrase.txt && hive erase --json >erasures.json"),
 		s.centre.does("cp snapshot.hive authority.key erasures.json passphrase.txt " + stickDir),
@@ -229,7 +229,7 @@ func (s seats) repair() []act {
 		// make boxes follows a rollout to its end.
 		s.centre.does("install -m 0644 " + stickDir + "/release.pub /etc/hive; cp " + stickDir + "/hive-1.2.0.release ."),
 		s.centre.awaits(signIn + "; hive stations add 西村站 --id xicun --township 联合镇 --place 116.507,39.33 --datum wgs84 || hive stations | grep xicun"),
-		s.centre.example("upgrade", "hive upgrade upload").prints(manualVersion),
+		s.centre.does("hive upgrade upload hive-1.2.0.release && hive upgrade start dongcun && hive upgrade | grep -F " + manualVersion),
 		s.centre.does("hive upgrade withdraw"),
 		s.post.switchOff(), s.box.switchOff(),
 	}
