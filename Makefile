@@ -141,15 +141,15 @@ package: ui ## .deb and .tar.gz for amd64 and arm64, and the kiosk's .deb, into 
 IMAGE = bin/image/hive-box-$(VERSION)-amd64.img
 IMAGE_TOOLS = mmdebstrap fdisk e2fsprogs dosfstools mtools xz-utils
 .PHONY: image image-test image-tools
-image: bin/image/debian.tar ui ## the disk image of a village box, into bin/image (root, Debian 12 on amd64)
+image: bin/image/debian.tar ui ## the disk image of a village box, into bin/image (root, Debian 12 or 13 on amd64)
 	@$(MAKE) --silent --old-file=ui package ARCHS=amd64 PACKAGES=bin/image/packages >/dev/null
 	go build -ldflags '-s -w' -o bin/image/packages/ ./cmd/hive-firstboot
 	configs/image/build $< bin/image/packages $(IMAGE)
 	xz --force --threads=0 -1 $(IMAGE)
 	@ls -l $(IMAGE).xz
 
-image-test: IMAGE_TOOLS += qemu-system-x86 ovmf tesseract-ocr tesseract-ocr-chi-sim socat jq curl openssh-client iproute2
-image-test: image build ## boot the image in QEMU: a mistake on its screen, pairing, an alert, a power cut
+image-test: IMAGE_TOOLS += qemu-system-x86 ovmf tesseract-ocr tesseract-ocr-chi-sim netpbm socat jq curl openssh-client iproute2
+image-test: image build ## boot the image in QEMU: a mistake on its screen, pairing, an alert, a power cut, later settings, a restart
 	$(IN_MEMORY) timeout --kill-after 10s 45m configs/image/test $(IMAGE).xz bin/hive bin/image/test
 
 bin/image/debian.tar: configs/image/debian configs/image/packages configs/package/kiosk/nfpm.yaml | image-tools
@@ -157,7 +157,7 @@ bin/image/debian.tar: configs/image/debian configs/image/packages configs/packag
 	configs/image/debian $@
 
 image-tools:
-	@[ "$$(id -u) $$(dpkg --print-architecture)" = "0 amd64" ] && grep -qs '^12\.' /etc/debian_version || { echo "the image is made as root, on Debian 12 for amd64" >&2; exit 1; }
+	@[ "$$(id -u) $$(dpkg --print-architecture)" = "0 amd64" ] && grep -qs '^1[23]\.' /etc/debian_version || { echo "the image is made as root, on Debian 12 or 13 for amd64" >&2; exit 1; }
 	@dpkg -s $(IMAGE_TOOLS) >/dev/null 2>&1 || { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(IMAGE_TOOLS) >/dev/null; }
 
 PREFIX = /usr/local

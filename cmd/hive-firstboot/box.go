@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/text/encoding/simplifiedchinese"
 
+	"hivemesh/alerts"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/release"
 )
@@ -21,7 +22,28 @@ const (
 	timeFile     = "/etc/systemd/timesyncd.conf.d/60-settings.conf"
 	wifiFile     = "/etc/NetworkManager/system-connections/wifi-0.nmconnection"
 	wifiFileNext = "/etc/NetworkManager/system-connections/wifi-1.nmconnection"
+	cableFile    = "/etc/NetworkManager/system-connections/cable.nmconnection"
+	sourcesFile  = "/etc/apt/mirror.list"
+	aptFile      = "/etc/apt/apt.conf.d/60settings"
+	rotationFile = "/etc/default/hive-kiosk-rotation"
+	volumeFile   = "/etc/default/hive-kiosk-volume"
+	touchFile    = "/etc/udev/rules.d/90-hive-touch.rules"
 )
+
+// The image's own sources.list stays, for when the mirror is removed again. The release is that of configs/image/debian.
+const (
+	sources = `deb %[1]s/debian trixie main non-free-firmware
+deb %[1]s/debian trixie-updates main non-free-firmware
+deb %[1]s/debian-security trixie-security main non-free-firmware
+`
+	aptConfig = "// Updates come from %s.\nDir::Etc::SourceList \"" + sourcesFile + "\";\n"
+)
+
+// cage does not turn touches with the picture. The rule is for every input device, since some touch frames pose as a mouse;
+// libinput applies it only to those that report a position.
+const touchRule = `SUBSYSTEM=="input", KERNEL=="event*", ENV{LIBINPUT_CALIBRATION_MATRIX}="%s"` + "\n"
+
+var touchMatrix = map[int]string{90: "0 1 0 -1 0 1", 180: "-1 0 1 0 -1 1", 270: "0 -1 1 1 0 0"}
 
 // box is all that the partition says.
 type box struct {
@@ -30,23 +52,52 @@ type box struct {
 	settings
 }
 
-// write also removes what an interrupted run wrote from other settings. The caller syncs the disk.
-func (b box) write(root string) error {
-	for _, f := range []struct {
-		path    string
-		mode    os.FileMode
-		content string // empty: no file
-	}{
-		{release.KeyFile, 0o644, fmt.Sprintf("untrusted comment: minisign public key: %s\n%s\n", b.releaseKey.ID(), b.releaseKey)},
-		{devicesFile, 0o600, b.devices()},
-		{sshKeysFile, 0o600, b.sshKeys},
-		{timeFile, 0o644, b.timesyncd()},
-		{wifiFile, 0o600, b.connection(0)},
-		{wifiFileNext, 0o600, b.connection(1)},
-		{countyFile, 0o644, string(b.county.JSON())},
-	} {
+// file is one of a box's files.
+type file struct {
+	key     string // the setting by which a later boot changes it, if any
+	path    string
+	mode    os.FileMode
+	content string // empty: no file
+}
+
+func (b box) files() []file {
+	return append(b.settings.files(),
+		file{"", release.KeyFile, 0o644, fmt.Sprintf("untrusted comment: minisign public key: %s\n%s\n", b.releaseKey.ID(), b.releaseKey)},
+		file{"", devicesFile, 0o600, b.devices()},
+		file{"", sshKeysFile, 0o600, b.sshKeys},
+		file{"", timeFile, 0o644, b.timesyncd()},
+		file{"", countyFile, 0o644, string(b.county.JSON())}, // last, since it lets the station start
+	)
+}
+
+// files returns all that a later boot may change.
+func (s settings) files() []file {
+	return []file{
+		{keyWiFi, wifiFile, 0o600, s.connection(0)},
+		{keyWiFi, wifiFileNext, 0o600, s.connection(1)},
+		{keyAddress, cableFile, 0o600, s.cable.connection()},
+		{keyMirror, sourcesFile, 0o644, formatIfSet(sources, s.mirror)},
+		{keyMirror, aptFile, 0o644, formatIfSet(aptConfig, s.mirror)},
+		{keyRotation, rotationFile, 0o644, formatIfSet("ROTATION=%d\n", s.rotation)},
+		{keyRotation, touchFile, 0o644, formatIfSet(touchRule, touchMatrix[s.rotation])},
+		{keyVolume, volumeFile, 0o644, formatIfSet("VOLUME=%d\n", s.volume)},
+	}
+}
+
+// formatIfSet returns no content for the zero value.
+func formatIfSet[T comparable](format string, value T) string {
+	var unset T
+	if value == unset {
+		return ""
+	}
+	return fmt.Sprintf(format, value)
+}
+
+// write removes the files without content. The caller syncs the disk.
+func write(root string, files []file) error {
+	for _, f := range files {
 		if err := replaceFile(filepath.Join(root, f.path), f.mode, f.content); err != nil {
-			return err
+			return alerts.Mistakef("硬盘存不了数据（%v）。请重新写入镜像，或换一块硬盘。", "The disk cannot save data (%v). Write the image again, or use another disk.", err)
 		}
 	}
 	return nil

@@ -44,8 +44,22 @@ func readPartition(folder fs.FS) (b box, err error) {
 	b.releaseKey, errRelease = readOne(p, releaseName, parseReleaseKey, alerts.Mistakef(
 		"没有找到 release.pub，缺了它以后不能远程升级。请从保管发布密钥的电脑上复制，直接放进 HIVE 盘，不要放在文件夹里。",
 		"release.pub is missing, so the box could never be upgraded over the mesh. Copy it from the release key's computer to the drive HIVE, outside any folder."))
-	b.settings, errSettings = readOne(p, settingsName, parseSettings, nil)
+	b.settings, errSettings = p.settings(false)
 	return b, errors.Join(errKeys, errCounty, errRelease, errSettings)
+}
+
+// readLater returns the settings of a later boot. It heeds no other file.
+func readLater(folder fs.FS) (settings, error) {
+	p, err := load(folder)
+	if err != nil {
+		return settings{}, alerts.Mistakef("HIVE 盘读不出来（%v）。请重新填写 settings.txt，先弹出再拔下。",
+			"The drive HIVE cannot be read (%v). Fill in settings.txt again, and eject the disk before you unplug it.", err)
+	}
+	return p.settings(true)
+}
+
+func (p partition) settings(later bool) (settings, error) {
+	return readOne(p, settingsName, func(name, text string) (settings, error) { return parseSettings(name, text, later) }, nil)
 }
 
 // load leaves out what the technician cannot see, such as the recycle bin.

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"net"
 	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 
 	"golang.org/x/crypto/ssh"
@@ -18,6 +20,12 @@ type settings struct {
 	modem, loudspeaker bool
 	sshKeys            string // as in authorized_keys
 	timeServers        []string
+	cable              cable
+	mirror             string // without /debian
+	rotation           int    // degrees clockwise
+	volume             int    // percent; 0 leaves it to the sound card
+
+	given map[string]bool // the keys that have a value, if only 无
 }
 
 // The keys, as the template writes them.
@@ -28,7 +36,20 @@ const (
 	keyLoudspeaker = "大喇叭"
 	keySSH         = "SSH公钥"
 	keyTimeServer  = "授时服务器"
+	keyAddress     = "固定地址"
+	keyMask        = "子网掩码"
+	keyGateway     = "网关"
+	keyDNS         = "DNS"
+	keyMirror      = "更新源"
+	keyRotation    = "屏幕旋转"
+	keyVolume      = "音量"
 )
+
+// firstBootKeys are not read at a later boot.
+var firstBootKeys = []string{keyModem, keyLoudspeaker, keySSH, keyTimeServer}
+
+// minVolume keeps a slip from silencing alarms.
+const minVolume = 10
 
 const maxSSID = 32 // bytes, by IEEE 802.11
 
@@ -60,11 +81,26 @@ func keyOf(typed string) string {
 		return keySSH
 	case keyTimeServer, "timeserver":
 		return keyTimeServer
+	case keyAddress, "固定ip", "ip地址", "ip", "address", "fixedaddress":
+		return keyAddress
+	case keyMask, "掩码", "netmask":
+		return keyMask
+	case keyGateway, "默认网关", "gateway":
+		return keyGateway
+	case fold(keyDNS), "dns服务器":
+		return keyDNS
+	case keyMirror, "镜像源", "mirror":
+		return keyMirror
+	case keyRotation, "旋转", "rotation":
+		return keyRotation
+	case keyVolume, "volume":
+		return keyVolume
 	}
 	return ""
 }
 
-func parseSettings(name, text string) (s settings, _ error) {
+// parseSettings does not read the values of firstBootKeys at a later boot, but notes them as given.
+func parseSettings(name, text string, later bool) (s settings, _ error) {
 	var errs []error
 	report := func(line int, err error) {
 		if err != nil {
@@ -83,7 +119,10 @@ func parseSettings(name, text string) (s settings, _ error) {
 			report(k+1, alerts.Mistakef("这一项在第 %d 行已经写过了。请只留一行。", "line %d sets this already. Keep one of them.", lineOf[key]))
 		default:
 			lineOf[key] = k + 1
-			report(k+1, s.set(key, value))
+			s.give(key)
+			if !later || !slices.Contains(firstBootKeys, key) {
+				report(k+1, s.set(key, value))
+			}
 		}
 	}
 	switch {
@@ -91,10 +130,20 @@ func parseSettings(name, text string) (s settings, _ error) {
 	case s.wifi != "" && lineOf[keyPassword] == 0:
 		report(lineOf[keyWiFi], alerts.Mistakef("写了无线网名称，没写无线网密码。请补上；不要密码的网络，密码写“无”。",
 			`the Wi-Fi has no password. Add it, or write "wifi password = none" for an open network.`))
-	case s.wifi == "" && s.wifiPassword != "":
+	case s.wifi == "" && s.wifiPassword != "", later && s.given[keyPassword] && !s.given[keyWiFi]:
 		report(lineOf[keyPassword], alerts.Mistakef("写了无线网密码，没写无线网名称。请补上名称。", `the Wi-Fi has no name. Add "wifi name =".`))
+	default:
+		key, err := s.cable.complete(s.given)
+		report(lineOf[key], err)
 	}
 	return s, errors.Join(errs...)
+}
+
+func (s *settings) give(key string) {
+	if s.given == nil {
+		s.given = map[string]bool{}
+	}
+	s.given[key] = true
 }
 
 // splitLine returns no value for a line that sets nothing.
@@ -109,8 +158,8 @@ func splitLine(line string) (key, value string, _ error) {
 	}
 	key, value = keyOf(parts[1]), strings.TrimSpace(parts[2])
 	if key == "" {
-		return "", "", alerts.Mistakef("等号前面的项目不认识。只能写：无线网名称、无线网密码、短信模块、大喇叭、SSH公钥、授时服务器。",
-			"unknown key. The keys are: wifi name, wifi password, modem, loudspeaker, ssh key, time server.")
+		return "", "", alerts.Mistakef("等号前面的项目不认识。只能写：无线网名称、无线网密码、固定地址、子网掩码、网关、DNS、更新源、屏幕旋转、音量、短信模块、大喇叭、SSH公钥、授时服务器。",
+			"unknown key. The keys are: wifi name, wifi password, address, netmask, gateway, dns, mirror, rotation, volume, modem, loudspeaker, ssh key, time server.")
 	}
 	if within := quoted.FindStringSubmatch(value); within != nil {
 		return key, within[1] + within[2], nil
@@ -123,7 +172,7 @@ func splitLine(line string) (key, value string, _ error) {
 }
 
 func (s *settings) set(key, value string) (err error) {
-	if no.MatchString(fold(value)) {
+	if meansNone(key, fold(value)) {
 		return nil
 	}
 	switch key {
@@ -147,8 +196,38 @@ func (s *settings) set(key, value string) (err error) {
 		s.sshKeys += value
 	case keyTimeServer:
 		s.timeServers, err = parseHosts(value)
+	case keyAddress, keyMask, keyGateway, keyDNS:
+		err = s.cable.set(key, value)
+	case keyMirror:
+		s.mirror, err = parseMirror(value)
+	case keyRotation:
+		s.rotation, err = parseNumber(value, "度°")
+		if err != nil || !slices.Contains([]int{0, 90, 180, 270}, s.rotation) {
+			err = alerts.Mistakef("屏幕旋转请写 0、90、180 或 270，是画面顺时针转的度数。", "write 0, 90, 180 or 270: the degrees by which the picture turns clockwise.")
+		}
+	case keyVolume:
+		s.volume, err = parseNumber(value, "%")
+		if err != nil || s.volume < minVolume || s.volume > 100 {
+			err = alerts.Mistakef("音量请写 %d 到 100 之间的整数。不能静音，不然听不到报警。",
+				"write a whole number from %d to 100. A kiosk cannot be muted, since nobody would hear an alarm.", minVolume)
+		}
 	}
 	return err
+}
+
+// meansNone reports whether a folded value asks for the default.
+func meansNone(key, value string) bool {
+	switch key {
+	case keyVolume: // "0" and "off" ask for silence
+		return value == "无" || value == "none"
+	case keyAddress:
+		return no.MatchString(value) || value == "自动" || value == "dhcp"
+	}
+	return no.MatchString(value)
+}
+
+func parseNumber(value, units string) (int, error) {
+	return strconv.Atoi(strings.TrimRight(fold(value), units+" "))
 }
 
 func checkYes(value string) error {
@@ -167,11 +246,20 @@ func parseSSHKey(value string) (string, error) {
 	return string(ssh.MarshalAuthorizedKey(key)), nil
 }
 
+// words splits a list of names or addresses.
+func words(value string) []string {
+	return strings.Fields(strings.NewReplacer(",", " ", "、", " ", ";", " ", "。", ".").Replace(fold(value)))
+}
+
+func isHost(host string) bool {
+	isName := hostName.MatchString(host) && strings.Trim(host, "0123456789.") != ""
+	return isName || net.ParseIP(host) != nil
+}
+
 func parseHosts(value string) ([]string, error) {
-	hosts := strings.Fields(strings.NewReplacer(",", " ", "、", " ", ";", " ", "。", ".").Replace(fold(value)))
+	hosts := words(value)
 	for _, host := range hosts {
-		isName := hostName.MatchString(host) && strings.Trim(host, "0123456789.") != ""
-		if !isName && net.ParseIP(host) == nil {
+		if !isHost(host) {
 			return nil, alerts.Mistakef("授时服务器请只写域名或 IP 地址，例如 10.0.0.5。", "write only a host name or an IP address, such as 10.0.0.5.")
 		}
 	}

@@ -34,7 +34,11 @@ depends:
   - dconf-cli
   - curl
   - iproute2
-recommends: [speech-dispatcher, speech-dispatcher-espeak-ng]   # to read the screen aloud
+# A new dependency would stop upgrades over the mesh, which fetch nothing.
+recommends:
+  - speech-dispatcher   # to read the screen aloud
+  - speech-dispatcher-espeak-ng
+  - wlr-randr           # for ROTATION
 contents:
   - {src: configs/package/kiosk/start, dst: /usr/lib/hive-kiosk/start, file_info: {mode: 0755}}
   - {src: configs/package/kiosk/session, dst: /usr/lib/hive-kiosk/session, file_info: {mode: 0755}}
