@@ -76,7 +76,7 @@ func (s seats) firstTownship() []act {
 		s.centre.example("boxes", "hive preparation > county.json"),
 		s.centre.does("grep lianhe-centre.lianhe.example county.json; grep lianhe-post.lianhe.example county.json; cp county.json " + stickDir),
 		s.box.does(bringCounty),
-		s.box.example("image", "reboot").reboots(), // a container cannot boot the image
+		s.box.example("boxes", "reboot").reboots(), // a container cannot boot the image
 		s.box.awaits(showsCode),
 		s.box.notes("123-456-789", showsCode),
 		s.centre.example("boxes", "hive stations pair"),
@@ -84,7 +84,8 @@ func (s seats) firstTownship() []act {
 		s.centre.example(page, "hive backup setup").prints("The backup is whole and can be restored. Nothing was written."),
 
 		s.spare.newMachine(),
-		s.spare.example("kiosk-box", "reboot").reboots(),
+		s.spare.does(bringCounty),
+		s.spare.example("boxes", "reboot").reboots(),
 		s.spare.does(bringKey),
 		s.spare.example("upgrade", "apt-get install"),
 		s.spare.switchOff(),

@@ -86,8 +86,7 @@ func notRun() map[quote]string {
 	return map[quote]string{
 		{page: "backup", words: "/etc/fstab"}:             "It needs a disk of its own.",
 		{page: "bell", words: "test-modem"}:               "It needs a modem and a person with a telephone.",
-		{page: "disk", words: "clevis-tpm2"}:              "It needs a TPM, an encrypted disk and a kernel of its own.",
-		{page: "disk", words: "THUMBPRINT"}:               "It needs an encrypted disk and a kernel of its own.",
+		{page: "boxes", words: "clevis-tpm2"}:             "It needs a TPM, an encrypted disk and a kernel of its own.",
 		{page: "figures", words: "LongIncident"}:          benchmark,
 		{page: "figures", words: "firstvisit.test.js"}:    "It runs in a source checkout, where make test-all runs it too.",
 		{page: "figures", words: "TestAPhoneInALarge"}:    benchmark,
@@ -97,6 +96,5 @@ func notRun() map[quote]string {
 		{page: "figures", words: "-bench FirstCalls"}:     benchmark,
 		{page: "figures", words: "TestTheFloodNight"}:     "It runs in a source checkout, where make test-all runs it too.",
 		{page: "figures", words: "./node/basemap/roads "}: benchmark,
-		{page: "image", words: "machine-id"}:              "It needs an SSH server, and a machine id that no container manager sets.",
 	}
 }
