@@ -14,17 +14,16 @@ import (
 	"hivemesh/node/internal/host/accesslog"
 	"hivemesh/node/internal/host/accessoutbox"
 	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // startAccessLog starts the log of access. A village's box keeps none, since it can be stolen: it has an outbox.
 func (n *Node) startAccessLog(env Environment) staffLog {
 	if !n.identity.Kind.Trusted() {
 		if n.cfg.Syslog.To != "" {
-			n.monitor.Warn(func() []alerts.Text {
-				return []alerts.Text{{
-					Zh: "设置了 syslog，但只有派出所和中心才有访问日志。请删去这一项",
-					En: "syslog is set, but only posts and centres keep a log of access; remove the key",
-				}}
+			n.monitor.Trouble(func() []monitor.Trouble {
+				return []monitor.Trouble{monitor.Troublef("syslog_unused", "日志服务器收不到本站的日志：只有派出所和中心才有访问日志。请让设置它的技术人员从 station.yaml 里删去 syslog。",
+					"The syslog collector gets nothing from here: only posts and centres keep a log of access. Have the technician who set syslog remove it from station.yaml.")}
 			})
 		}
 		outbox := accessoutbox.Open(accessoutbox.Config{

@@ -200,7 +200,6 @@ func (n *Node) followBroker(address string) (stop func() error) {
 // watchBroker tells the monitor of the broker's client.
 func (n *Node) watchBroker() {
 	n.monitor.Hide(func(cfg *config.Station) { cfg.Inputs.Broker = mqtt.WithoutLogin(cfg.Inputs.Broker) })
-	n.monitor.Warn(func() []alerts.Text { return n.broker.Load().Warnings() })
 	n.monitor.Trouble(func() []monitor.Trouble {
 		if text, has := n.broker.Load().Trouble(); has {
 			return []monitor.Trouble{{Code: "broker_fails", Text: text}}
@@ -215,7 +214,7 @@ func (n *Node) newHealth(env Environment) {
 		Self: n.identity.Who, Dir: n.cfg.Dir, Version: briefVersion(Version()), NoKiosk: n.cfg.Kiosk == config.NoKiosk, Peer: n.peer, Monitor: n.monitor,
 		KindOf: n.keyring.Kind, Listed: n.county.Listed, CertificateUntil: n.certs.Until, Devices: n.notifier.Devices,
 		ModemSpeaks: n.notifier.ModemTests().Speaks, OperatorTexts: n.notifier.OperatorTexts, Line: n.notifier.Line,
-		ExpiryPause: n.peer.ExpiryPause, PostClocks: n.peer.PostClocks, LacksTimeServer: n.lacksTimeServer(env),
+		ExpiryPause: n.peer.ExpiryPause, PostClocks: n.peer.PostClocks, LacksTimeServer: n.lacksTimeServer(env), Network: n.peer.WarningTexts,
 		OpenIncidents: n.view.CountOpen, Traffic: n.peer.Traffic, LastBackup: func() (time.Time, bool) { return n.backups.Last() },
 		Screens: func() int {
 			if w := n.serving.Load(); w != nil {

@@ -186,5 +186,5 @@ func TestAPostWithBlockedPortsSaysWhatToDo(t *testing.T) {
 }
 
 func (p *acmePost) certificateWarnings() []string {
-	return slices.DeleteFunc(p.Warnings(), func(w string) bool { return !strings.HasPrefix(w, "certificate") })
+	return slices.DeleteFunc(p.Warnings(), func(w string) bool { return !strings.Contains(w, "certificate") })
 }

@@ -31,7 +31,7 @@ func (n *Node) newMaintenance() {
 		reboot = maintenance.Reboot{Pipe: maintenance.RebootPipe, StateFile: box.StateFile}
 	}
 	n.maintained = maintenance.NewBox(maintenance.BoxConfig{
-		Station: n.cfg, Machine: devices.ThisMachine, Monitor: n.monitor, Person: n.people.Person, Health: n.health.Own, Ready: n.peer.Ready,
+		Station: n.cfg, Machine: devices.ThisMachine, Monitor: n.monitor, Person: n.people.Person, Health: n.health.Own,
 		Guard:  n.guard(),
 		Reboot: reboot,
 		Restart: func(ctx context.Context) {

@@ -137,7 +137,10 @@ func (s *zigbeeSite) raised(id alerts.InputID, want int) []*alerts.Incident {
 
 func (s *zigbeeSite) awaitWarning(words string) {
 	s.t.Helper()
-	awaitMQTT(s.t, "a warning says "+words, func() bool { return strings.Contains(strings.Join(s.n.monitor.Warnings(), "\n"), words) })
+	awaitMQTT(s.t, "a warning says "+words, func() bool {
+		text, _ := s.n.broker.Load().Trouble()
+		return strings.Contains(text.En, words)
+	})
 }
 
 func TestMQTTAPressRaisesOneAlarm(t *testing.T) {

@@ -291,3 +291,6 @@ func (n *Node) Close() error {
 
 // URL returns the station's public URL, or its local one if it has no public URL.
 func (n *Node) URL() string { return n.certs.URL() }
+
+// Warnings returns all troubles of the station in English, with their details.
+func (n *Node) Warnings() []string { return n.monitor.Warnings() }

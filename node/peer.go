@@ -26,7 +26,6 @@ func (n *Node) newPeer(env Environment, file *config.County) error {
 		Named:        func(s alerts.StationID) *bool { return n.settings.Of(s).Voter },
 		Events:       n.clusterEvents(), Join: n.joinHandler(), Web: n.certs.Issuer(), Invitations: n.answerInvitation, Log: n.log,
 	})
-	n.monitor.Warn(n.peer.WarningTexts)
 	return nil
 }
 

@@ -3,6 +3,7 @@ package node
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"syscall"
 	"testing"
@@ -28,16 +29,49 @@ func (m *mesh) onlyTrouble(at string) *alerts.Incident {
 	return view.Open()[0]
 }
 
+// subscribeAdmin gives the admin a phone that gets pushes from the post.
+func (p *pockets) subscribeAdmin() *app {
+	p.topic = ntfy.NewTopic()
+	address := []alerts.PushAddress{{Hash: ntfy.KeyOf(p.topic), Device: "phone", Since: time.Now()}}
+	yu, _ := p.nodes[post].people.Person("admin-yu")
+	p.change(post, yu.Home, api.PersonChange{ID: yu.ID, AddPush: &address})
+	time.Sleep(5 * time.Second)
+	return p.subscribe(post)
+}
+
+// A dead kiosk and a stopped record once reached nobody. Both reminders come here while nothing can be recorded.
+func TestADeadKioskAndAStoppedRecordReachTheAdminsPhone(t *testing.T) {
+	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		admin := p.subscribeAdmin()
+		defer admin.stop()
+		record, _ := p.nodes[post].peer.Status(home)
+		lost := slices.DeleteFunc(slices.Clone(record.Voters), func(s alerts.StationID) bool { return string(s) == post })
+		box := allStations[slices.IndexFunc(allStations, func(s string) bool { return s != post && !slices.Contains(lost, alerts.StationID(s)) })]
+		for _, s := range lost {
+			p.net.Isolate(string(s))
+		}
+		p.nodes[box].health.KioskHeartbeat(true)
+		time.Sleep(16 * time.Minute)
+		admin.mu.Lock()
+		got, n := fmt.Sprint(admin.got), len(admin.got)
+		admin.mu.Unlock()
+		if n != 2 || !strings.Contains(got, "站点屏没有打开，村里没法在屏上报警") || !strings.Contains(got, "县记录写不进去") {
+			p.t.Errorf("pushed %s", got)
+		}
+
+		p.net.Heal()
+		p.eventually(10*time.Minute, "only the kiosk's reminder is left", func() bool {
+			open := p.nodes[post].view.Open()
+			return len(open) == 1 && open[0].Raised.Category == "trouble:kiosk_down" && !open[0].Provisional()
+		})
+	})
+}
+
 func TestAFullDiskReachesTheAdminsLockedPhoneOnceThroughASplit(t *testing.T) {
 	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
 		volunteer := p.subscribe(post)
 		defer volunteer.stop()
-		p.topic = ntfy.NewTopic()
-		address := []alerts.PushAddress{{Hash: ntfy.KeyOf(p.topic), Device: "phone", Since: time.Now()}}
-		yu, _ := p.nodes[post].people.Person("admin-yu")
-		p.change(post, yu.Home, api.PersonChange{ID: yu.ID, AddPush: &address})
-		time.Sleep(5 * time.Second)
-		admin := p.subscribe(post)
+		admin := p.subscribeAdmin()
 		defer admin.stop()
 
 		p.net.Isolate(caojiawu)
@@ -46,7 +80,7 @@ func TestAFullDiskReachesTheAdminsLockedPhoneOnceThroughASplit(t *testing.T) {
 		time.Sleep(2 * time.Minute)
 		p.onlyTrouble(post)
 		time.Sleep(15 * time.Second)
-		admin.shows("站点故障：存储快满了或写不进去（辛屯村站）请清理")
+		admin.shows("站点故障：存储快满了或写不进去（辛屯村站）请到“站点”页")
 		if n := p.nodes[caojiawu].view.CountOpen(); n != 1 {
 			p.t.Fatalf("%d incidents at the post that is cut off", n)
 		}

@@ -223,8 +223,9 @@ var limitSources = map[string]string{
 	"texts from the mobile operator at one station":    "node/internal/notify/operatortexts MaxTexts MaxChars shownFor",
 	"troubles that a station reports":                  "node/internal/fleet/health maxTroubles maxTroubleChars",
 
-	"incidents for the admins about one kind of trouble": "node/internal/incident/outage maxPerDay",
-	"stations in such an incident":                       "node/internal/incident/outage maxQuoted maxNamed",
+	"kinds of trouble of one station that reach the admins": "node/internal/incident/outage maxKinds",
+	"incidents for the admins about one kind of trouble":    "node/internal/incident/outage maxPerDay",
+	"stations in such an incident":                          "node/internal/incident/outage maxQuoted maxNamed",
 
 	"a pairing code":                                        "node/internal/fleet/pairing codeShown codeLife absentAfter",
 	"wrong pairing codes of one admin":                      "node/internal/fleet/pairing wrongCodes wrongCodeEvery",

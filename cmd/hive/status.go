@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -45,12 +46,7 @@ func (c statusCmd) Run(ctx context.Context, to console) error {
 
 func printStatus(to console, m api.MeshInfo) {
 	fmt.Fprintln(to.out, say("站点 %s 所见的情况（版本 %s，进程 %d）：", "As station %s sees it (version %s, process %d):", m.Station, m.Version, m.PID))
-	for _, t := range m.Troubles {
-		fmt.Fprintf(to.out, "! %s\n", withCauses(t.Text))
-	}
-	for _, w := range m.Warnings {
-		fmt.Fprintf(to.out, "! %s\n", translated(m, w))
-	}
+	printOwnTroubles(to, m)
 	printSection(to, say("网页", "pages"), headings("网址,站点屏地址,证书有效期至", "people open,the kiosk opens,certificate until"),
 		[]string{or(m.Web.URL, "-"), or(m.Web.Kiosk, "-"), formatStamp(m.Web.Until, time.DateOnly)})
 	if r := m.Report; r != nil { // an older station has none
@@ -69,6 +65,23 @@ func printStatus(to console, m api.MeshInfo) {
 	printRecords(to, m)
 	printAuthority(to, m)
 	printTraffic(to, m.Traffic)
+}
+
+// printOwnTroubles prints each trouble once. The warnings repeat the troubles with their details; those of an older station are
+// further problems.
+func printOwnTroubles(to console, m api.MeshInfo) {
+	warnings := slices.Clone(m.Warnings)
+	for _, t := range m.Troubles {
+		text := withCauses(t.Text)
+		if k := slices.IndexFunc(warnings, func(w string) bool { return strings.HasPrefix(w, t.Text.En) }); k >= 0 {
+			text = translated(m, warnings[k])
+			warnings = slices.Delete(warnings, k, k+1)
+		}
+		fmt.Fprintf(to.out, "! %s\n", text)
+	}
+	for _, w := range warnings {
+		fmt.Fprintf(to.out, "! %s\n", translated(m, w))
+	}
 }
 
 // translated returns a text of a station's status in the user's language. An older station sends only English.

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
 
@@ -33,8 +34,11 @@ func TestStatusSpeaksChinese(t *testing.T) {
 func TestAnOlderStationsWarningsStayEnglish(t *testing.T) {
 	t.Setenv("LC_ALL", "zh_CN.UTF-8")
 	var out strings.Builder
-	printStatus(console{&out, &out}, api.MeshInfo{Warnings: []string{"the clock is wrong"}, Cells: []api.MeshCell{{Trouble: "no leader"}}})
-	if got := out.String(); !strings.Contains(got, "! the clock is wrong") || !strings.Contains(got, "no leader") {
+	printStatus(console{&out, &out}, api.MeshInfo{
+		Troubles: []api.Trouble{{Code: "disk_low", Text: alerts.Text{Zh: "快满了", En: "nearly full"}}}, Zh: map[string]string{"nearly full: sda": "快满了：sda"},
+		Warnings: []string{"the clock is wrong", "nearly full: sda"}, Cells: []api.MeshCell{{Trouble: "no leader"}},
+	})
+	if got := out.String(); strings.Count(got, "! ") != 2 || !strings.Contains(got, "! 快满了：sda\n! the clock is wrong") || !strings.Contains(got, "no leader") {
 		t.Error(got)
 	}
 }

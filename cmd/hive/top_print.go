@@ -43,8 +43,8 @@ func (c county) print(w io.Writer, before county, width int) {
 		count[s.State]++
 		names[s.ID] = s.Name
 	}
-	printWrapped(w, "", say("%[1]s  %[4]s 连得上 %[3]d 个站点中的 %[2]d 个；%[5]d 个未装设备；该站有 %[6]d 条提醒（hive status）",
-		"%s  %d of %d stations reached by %s; %d without a box; warnings there: %d (hive status)",
+	printWrapped(w, "", say("%[1]s  %[4]s 连得上 %[3]d 个站点中的 %[2]d 个；%[5]d 个未装设备；该站有 %[6]d 个故障（hive status）",
+		"%s  %d of %d stations reached by %s; %d without a box; troubles there: %d (hive status)",
 		c.at.In(alerts.ChinaTime).Format(time.TimeOnly), count[api.StationUp], len(c.health.Stations)-count[api.StationPlanned], or(names[c.mesh.Station], string(c.mesh.Station)),
 		count[api.StationPlanned], len(c.mesh.Warnings)))
 	if !c.health.Collects {

@@ -8,7 +8,7 @@ type BoxStatus struct {
 	Uptime   int64         `json:"uptime" doc:"seconds since that start"`
 	Report   StationReport `json:"report"`
 	Troubles []Trouble     `json:"troubles"`
-	Warnings []alerts.Text `json:"warnings" doc:"why it is not ready, and those warnings of hive status that name no person"`
+	Warnings []alerts.Text `json:"warnings" doc:"the texts of its troubles; an older station lists further problems here"`
 	Alarm    bool          `json:"alarm" doc:"it has a part in an open alarm, which a restart would interrupt there"`
 	Open     []alerts.Text `json:"open,omitempty" doc:"what is open there, for whoever is about to restart it"`
 

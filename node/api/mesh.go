@@ -18,7 +18,7 @@ type MeshInfo struct {
 
 	Report   *StationReport `json:"report,omitempty" doc:"what this station tells the county of itself"`
 	Troubles []Trouble      `json:"troubles,omitempty" doc:"what the stations page shows for this station"`
-	Warnings []string       `json:"warnings,omitempty" doc:"problems that need attention although the station works"`
+	Warnings []string       `json:"warnings,omitempty" doc:"the troubles in English, with details that stay at this station"`
 
 	Shortages []Shortage `json:"shortages,omitempty" doc:"of this station and, where a dispatcher watches, of all others"`
 

@@ -87,18 +87,28 @@ func New(cfg Config) (_ *County, err error) {
 	c.ownList = newListVersion(cfg.File, cfg.File.Listed(), alerts.ConfigVersion{})
 	c.list.Store(c.ownList)
 	c.tree.Store(&tree{c.ownTerritory.territory.WithStations(c.ownList.stations), c.ownTerritory.territory, c.ownList.stations})
-	cfg.Monitor.Warn(c.unplaced)
-	cfg.Monitor.Warn(c.warnings)
+	cfg.Monitor.Trouble(c.unplaced)
+	cfg.Monitor.Trouble(c.troubles)
 	return c, nil
 }
 
 // File returns county.yaml with the stations in force. It must not be changed, and is another one after they change.
 func (c *County) File() *config.County { return c.list.Load().file }
 
-// unplaced warns of entries without a place. The office's page shows those of a recorded list, which may be hundreds.
-func (c *County) unplaced() []alerts.Text {
+// unplaced reports entries of county.yaml without a place, as far as the file is still in force. The office's page shows those of
+// a recorded list, which may be hundreds.
+func (c *County) unplaced() []monitor.Trouble {
+	var inForce config.County
 	if c.list.Load() == c.ownList {
-		return config.PlaceWarnings(c.File())
+		inForce.Stations = c.File().Stations
 	}
-	return config.PlaceWarnings(c.File().WithStations(nil))
+	if c.territory.Load() == c.ownTerritory {
+		inForce.Grids, inForce.Landmarks = c.File().Grids, c.File().Landmarks
+	}
+	all := config.PlaceWarnings(&inForce)
+	if len(all) == 0 {
+		return nil
+	}
+	return []monitor.Trouble{monitor.Troublef("place_missing", "有 %d 个站点、村或地标没有位置，那里的报警找不到附近的人。请在“村庄网格”页补上。",
+		"%d stations, villages or landmarks have no place, so an alert there finds nobody nearby. Add it under Villages and grids.", len(all)).With(all...)}
 }

@@ -124,7 +124,7 @@ func TestAListThatCannotBeReadLeavesThePreviousOneInForce(t *testing.T) {
 	c, peer := open(t)
 	changeList(t, c, peer, withNanshi)
 	recordList(t, c, peer, 2, []byte("of a newer program"))
-	if c.PlaceOf(nanshi.ID) == nil || len(c.warnings()) != 1 {
-		t.Errorf("南石村 is at %v, warnings: %q", c.PlaceOf(nanshi.ID), c.warnings())
+	if c.PlaceOf(nanshi.ID) == nil || len(c.troubles()) != 1 {
+		t.Errorf("南石村 is at %v, warnings: %q", c.PlaceOf(nanshi.ID), c.troubles())
 	}
 }

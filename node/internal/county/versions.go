@@ -7,6 +7,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/internal/host/config"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // rulesVersion is one version of the rules, as text and parsed.
@@ -160,19 +161,20 @@ func (c *County) applyRules(d *alerts.Directory) (changed bool) {
 	return true
 }
 
-// warnings lists versions that the county set and this program cannot read.
-func (c *County) warnings() (out []alerts.Text) {
+// troubles lists versions that the county set and this program cannot read.
+func (c *County) troubles() (out []monitor.Trouble) {
+	add := func(what alerts.Text, version uint64, fault error) {
+		out = append(out, monitor.Troublef("program_too_old", "本站的程序太旧，读不懂第 %[1]d 版%[2]s，仍按旧的办。请在“升级”页升级它。原因：%[3]v",
+			"This station's program cannot read version %d of the county's %s. Upgrade it on the upgrades page. The cause: %v", version, what, fault))
+	}
 	if g := c.territory.Load(); g.fault != nil {
-		out = append(out, alerts.Textf("本站的程序读不懂第 %d 版辖区，请升级（%v）",
-			"version %d of the county's territory cannot be read by this version of hive: upgrade it (%v)", g.version.Version, g.fault))
+		add(alerts.Textf("辖区", "territory"), g.version.Version, g.fault)
 	}
 	if l := c.list.Load(); l.fault != nil {
-		out = append(out, alerts.Textf("本站的程序读不懂第 %d 版村庄站点名单，请升级（%v）",
-			"version %d of the county's list of stations cannot be read by this version of hive: upgrade it (%v)", l.version.Version, l.fault))
+		add(alerts.Textf("村庄站点名单", "list of stations"), l.version.Version, l.fault)
 	}
 	if r := c.rules.Load(); r.fault != nil {
-		out = append(out, alerts.Textf("本站的程序读不懂第 %d 版规则，仍在用第 %d 版，请升级（%v）",
-			"version %d of the county's rules cannot be read by this version of hive, which uses version %d: upgrade it (%v)", r.version.Version, r.rules.Version, r.fault))
+		add(alerts.Textf("规则（现用第 %d 版）", "rules, and uses version %d", r.rules.Version), r.version.Version, r.fault)
 	}
 	return out
 }

@@ -25,6 +25,7 @@ type channels struct {
 	speaker  *speaker.Speaker
 	line     *sipline.Config // nil: there is none, or its secret has a mistake
 	problems []alerts.Text
+	unsent   bool // some problems are not those of the line or the loudspeaker, which report their own
 }
 
 // Check returns the mistakes in the files and programs that the settings name. It sends nothing.
@@ -46,14 +47,15 @@ func readChannels(set config.Notifiers, now func() time.Time) (c channels) {
 		c.webhook, err = readWebhook(set, now)
 		note(alerts.Text{Zh: "webhook：不会向短信平台发消息", En: "webhook: nothing is sent there"}, err)
 	}
-	if set.SIP != nil {
-		c.line, err = readLine(set.SIP)
-		note(alerts.Text{Zh: "sip.secret：电话线路不会使用", En: "sip.secret: the line is not used"}, err)
-	}
 	for _, path := range set.Robots {
 		r, err := readRobot(path, now)
 		c.robots = append(c.robots, r)
 		note(alerts.Textf("robots：%s：这个工作群收不到消息", "robots: %s: the group is told nothing", path), err)
+	}
+	c.unsent = len(c.problems) > 0
+	if set.SIP != nil {
+		c.line, err = readLine(set.SIP)
+		note(alerts.Text{Zh: "sip.secret：电话线路不会使用", En: "sip.secret: the line is not used"}, err)
 	}
 	if len(set.Loudspeaker) > 0 {
 		c.speaker, err = speaker.New(set.Loudspeaker)

@@ -1,17 +1,13 @@
 package notify
 
 import (
+	"errors"
 	"slices"
 
-	"errors"
-
-	"hivemesh/alerts"
 	"hivemesh/node/api"
 	"hivemesh/node/internal/host/devices"
-	"hivemesh/node/internal/host/monitor"
 	"hivemesh/node/internal/notify/modemcheck"
 	"hivemesh/node/internal/notify/operatortexts"
-	"hivemesh/node/notifiers"
 	"hivemesh/node/notifiers/modem"
 )
 
@@ -71,37 +67,4 @@ func deviceState(works bool) string {
 		return api.DeviceWorks
 	}
 	return api.DeviceFails
-}
-
-// troubles leaves out the errors of the queues: they may hold a number or a password, and troubles go to other stations.
-func (n *Notifier) troubles() (out []monitor.Trouble) {
-	add := func(code, zh, en string) {
-		out = append(out, monitor.Trouble{Code: code, Text: alerts.Text{Zh: zh, En: en}})
-	}
-	if trouble := n.modemTrouble(); trouble != nil && !errors.Is(trouble, modem.ErrStarting) {
-		text := alerts.Textf("短信模块有故障：%v。", "The modem does not work: %v.", trouble)
-		add("modem_fails", text.Zh, text.En)
-	}
-	out = append(out, n.lineTroubles()...)
-	switch _, loudspeaker := n.Devices(); {
-	case loudspeaker != api.DeviceFails:
-	case n.way(byLoudspeaker) == nil:
-		add("loudspeaker_fails", "大喇叭放不出声音：设备上没有播放程序。请到“查看设备”里重选大喇叭；还不行就请技术人员安装 alsa-utils。",
-			"The loudspeaker does not play: its program is missing. Choose an output under Look into the box; if that fails, have a technician install alsa-utils.")
-	default:
-		add("loudspeaker_fails", "大喇叭放不出声音：上一次播放出错了。请检查声卡和连线，再到“查看设备”里核对选的声卡。",
-			"The loudspeaker does not play: its last announcement failed. Check the sound card and its cable, and the chosen card under Look into the box.")
-	}
-	for _, w := range n.ways {
-		if fault := w.trouble(); fault != nil && (w.group || w.name == api.ByWebhook) {
-			why := alerts.Textf("连不上对方，或对方暂时不收。请检查本站能不能上网", "the receiver is out of reach or busy. Check that station's internet access")
-			if errors.Is(fault, notifiers.ErrPermanent) {
-				why = alerts.Textf("对方拒收。请向平台或群主核对地址和密钥是否还有效", "the receiver refuses them. Ask its owner whether the address and the secret still hold")
-			}
-			text := alerts.Textf("发往短信平台或工作群（%s）的消息发不出去：%s。", "Messages to the webhook or to a chat group (%s) fail: %s.", w.name, why)
-			add("messages_fail", text.Zh, text.En)
-			break
-		}
-	}
-	return out
 }

@@ -37,7 +37,7 @@ func (n *Notifier) lineTrouble() error {
 	case !n.bell.Self.Kind.Trusted():
 		return alerts.Mistakef("只有派出所和中心能接电话线路。请删去 station.yaml 里的 sip", "only a post or centre can have one. Remove sip from station.yaml")
 	}
-	return alerts.Mistakef("读不出密码文件。请在设备上运行 hive config check，改好后重启本站",
+	return alerts.Mistakef("读不出密码文件。请技术人员在本站运行 hive config check，改好后重启本站",
 		"its password file cannot be read. Run hive config check on the box, correct the file and restart")
 }
 
@@ -46,10 +46,10 @@ func (n *Notifier) lineTroubles() (out []monitor.Trouble) {
 		return nil
 	}
 	if err := n.lineTrouble(); err != nil && !errors.Is(err, sipline.ErrStarting) {
-		out = append(out, monitor.Trouble{Code: "line_fails", Text: alerts.Textf("电话线路有故障：%v。", "The telephone line does not work: %v.", err)})
+		out = append(out, monitor.Troublef("line_fails", "电话线路有故障，打不了电话：%v。", "The telephone line does not work: %v.", err).With(n.faults(byLine)...))
 	}
 	if err := n.cfg.Voice.LacksForCalls(); err != nil && n.bell.Self.Kind.Trusted() {
-		out = append(out, monitor.Trouble{Code: "line_lacks_phrases", Text: alerts.Textf("电话线路没有启用：%v。", "The telephone line is not used: %v.", err)})
+		out = append(out, monitor.Troublef("line_lacks_phrases", "电话线路没有启用：%v。", "The telephone line is not used: %v.", err))
 	}
 	return out
 }

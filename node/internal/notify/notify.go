@@ -82,6 +82,7 @@ type Notifier struct {
 	seenSince func(at, now time.Time) time.Time
 	contacts  map[alerts.PersonID]map[string]string
 	problems  []alerts.Text // in the files that the settings name
+	unsent    bool          // some problems are not those of the line or the loudspeaker, which report their own
 	modem     *modem.Modem
 	line      Dialler
 	ways      []*way
@@ -126,7 +127,6 @@ func New(cfg Config) *Notifier {
 // now. Close must be called after an error too.
 func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 	n.seenSince = seenSince
-	n.cfg.Monitor.WarnPersonal(n.warnings)
 	n.cfg.Monitor.Trouble(n.troubles)
 	n.cfg.Monitor.Hide(hideSecrets)
 	n.cfg.Monitor.Gauges("hive_messages_waiting", "Messages to people without a live link that wait to be sent or sent again, by way.", []string{"way"}, func(sample monitor.Sample) {
@@ -144,7 +144,7 @@ func (n *Notifier) Start(seenSince func(at, now time.Time) time.Time) error {
 	if !n.bell.Self.Kind.Trusted() {
 		c.line = nil // lineTrouble says so
 	}
-	n.contacts, n.problems = c.contacts, c.problems
+	n.contacts, n.problems, n.unsent = c.contacts, c.problems, c.unsent
 	for _, w := range n.problems {
 		n.log.Warn(w.En)
 	}

@@ -171,8 +171,8 @@ func TestOneCardTextsTwentyAndCallsThreeWithinItsBudget(t *testing.T) {
 		p.restart()
 		second := p.Raise(alerts.Raised{Category: "missing"})
 		p.wait(time.Minute)
-		if texts, _ := p.count(ids); texts != 25 || p.steps(second, ids[5]).SMS != api.BellBudget || len(p.notifier.warnings()) != 1 {
-			t.Errorf("%d texts on a budget of 25; the desk sees %+v, the operator %q", texts, p.steps(second, ids[5]), p.notifier.warnings())
+		if texts, _ := p.count(ids); texts != 25 || p.steps(second, ids[5]).SMS != api.BellBudget || len(p.notifier.troubles()) != 1 {
+			t.Errorf("%d texts on a budget of 25; the desk sees %+v, the operator %q", texts, p.steps(second, ids[5]), p.notifier.troubles())
 		}
 		p.desk(in, &alerts.StoodDown{})
 		p.wait(time.Minute)
@@ -300,7 +300,7 @@ func TestAMistakeInOneChannelStopsNoOther(t *testing.T) {
 		gone := p.Dir + "/gone"
 		p.settings = config.Notifiers{SMS: "modem", Robots: []string{gone}, Webhook: "https://pager.example", Secret: gone, Loudspeaker: []string{gone}}
 		p.restart()
-		if got := p.notifier.warnings(); len(got) != 3 || !slices.Equal(got, Check(p.settings)) {
+		if got, want := p.notifier.settingTroubles(), Check(p.settings); len(want) != 3 || len(got) != 1 || got[0].Detail != (monitor.Trouble{}).With(want...).Detail {
 			t.Errorf("the warnings are %q", got)
 		}
 		p.Raise(alerts.Raised{Category: "fire"})

@@ -165,35 +165,3 @@ func (n *Notifier) worksLocked(name string) bool {
 	}
 	return name != api.BySMS || n.modem.Fault() == nil && n.heldLocked(w, cost{use: forAlarm}) == ""
 }
-
-// warnings reports contacts and ways that do not work.
-func (n *Notifier) warnings() []alerts.Text {
-	out := append([]alerts.Text(nil), n.problems...)
-	for _, who := range n.strangers() {
-		out = append(out, alerts.Textf("%s：名册里没有 %s，不会通知此人。请写 hive people list 列出的编号，不要写姓名",
-			"%s: %s is in no register of people and will not be notified; write the id that hive people list shows, not the name", n.cfg.Settings.Contacts, who))
-	}
-	for _, t := range n.lineTroubles() {
-		out = append(out, t.Text)
-	}
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	for _, w := range n.ways {
-		err := w.trouble()
-		if w.name == api.BySMS || w.name == api.ByCall {
-			if fault := n.modem.Fault(); w.name == api.BySMS && fault != nil && !errors.Is(fault, modem.ErrStarting) {
-				err = fault
-			} else if n.modemTrouble() == nil {
-				err = nil // a test of the modem has succeeded since
-			}
-		}
-		if err != nil {
-			out = append(out, alerts.Textf("%s不能用：%v", "%s does not work: %v", w.title(), err))
-		}
-		if used := n.budget.Used[w.name]; used > 0 && !n.withinBudgetLocked(w.name, true) {
-			out = append(out, alerts.Textf("%s：今天的额度已用完（%d 次），零点恢复；也可以调高 sms_per_day 或 calls_per_day 后重启本站",
-				"%s: today's budget is used up after %d; it begins anew at midnight, or raise sms_per_day or calls_per_day and restart", w.title(), used))
-		}
-	}
-	return out
-}

@@ -102,7 +102,7 @@ func New(cfg Config) *Registry {
 	r.current.Store(first)
 	r.documents.GuardRegisters(r.mayHold)
 	r.county.OnChange(r.DirectoryChanged) // roles are bound to areas of the territory
-	cfg.Monitor.Warn(r.warnings)
+	cfg.Monitor.Trouble(r.troubles)
 	return r
 }
 
@@ -205,8 +205,8 @@ func (r *Registry) fetch(ctx context.Context, due []registerPart) []registerPart
 	return due
 }
 
-// warnings reports registers that have not arrived.
-func (r *Registry) warnings() []alerts.Text {
+// troubles reports registers that have not arrived, and unknown roles.
+func (r *Registry) troubles() []monitor.Trouble {
 	var of []alerts.StationID
 	for _, d := range r.current.Load().missing {
 		if !slices.Contains(of, d.of) {
@@ -217,8 +217,8 @@ func (r *Registry) warnings() []alerts.Text {
 	if len(of) == 0 {
 		return out
 	}
-	return append(out, alerts.Textf("%d 个站点（如 %s）的现行名册还没有传到本站，登录暂时按旧名册核对",
-		"the registers in force of %d stations, such as %s, have not arrived here yet: sign-in uses the previous versions", len(of), of[0]))
+	return append(out, monitor.Troublef("registers_missing", "新名册还没有传到本站，新加的人在这里登录不了。缺 %d 个站点（如 %s）的，暂时按旧名册核对。请让那些站点和派出所开机联网。",
+		"The registers in force of %d stations, such as %s, have not arrived here yet, so new people cannot sign in here. Bring those stations and the posts online.", len(of), of[0]))
 }
 
 // sweep deletes documents that are neither in force nor in use: erased data must disappear.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // snapshot is everybody at one moment. It is immutable.
@@ -127,9 +128,9 @@ func (p *snapshot) noteUnknown(held []alerts.Grant, rules *alerts.Rules) {
 }
 
 // unknownRoles says who has a role that counts for nothing here.
-func (p *snapshot) unknownRoles() (out []alerts.Text) {
+func (p *snapshot) unknownRoles() (out []monitor.Trouble) {
 	for _, role := range slices.Sorted(maps.Keys(p.unknown)) {
-		out = append(out, alerts.Textf("有 %d 人的角色是 %s，但本站的现行规则里没有这个角色：它在本站没有任何权限，只有这个角色的人登录不了。请在规则的 roles: 下添加它，或给这些人换一个角色",
+		out = append(out, monitor.Troublef("role_unknown", "有人的角色不在现行规则里，只有这个角色的人登录不了。有 %d 人的角色是 %s。请在“人员”页给他们换一个角色，或在规则的 roles: 下添加它。",
 			"%d people have the role %s, which the rules in force here do not have: here it allows nothing, and whoever has no other role cannot sign in; add it under roles: in the rules, or give these people another", p.unknown[role], role))
 	}
 	return out

@@ -282,6 +282,11 @@ func TestAFailedBackupIsTroubleAndCostsNoOlderOne(t *testing.T) {
 
 func TestARestoredStationSaysWhatItWaitsForUntilItHasCaughtUp(t *testing.T) {
 	atCentre(t, func(c *centre) {
+		for _, why := range []error{cluster.ErrAlone, record.ErrVotersSilent} { // it once offered to give up stations that it had not met yet
+			c.set(func() { c.rejoining = why })
+			c.trouble("restore_catches_up", "catching up")
+		}
+		time.Sleep(meetWithin + time.Second)
 		for _, step := range []struct {
 			why         error
 			code, words string

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"time"
 
-	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/record"
 	"hivemesh/node/internal/host/monitor"
@@ -15,6 +14,8 @@ const (
 	oldAfter = 26 * time.Hour
 	// firstWithin is how long after a start or a change of the settings an overdue backup may take.
 	firstWithin = time.Hour
+	// meetWithin is how long a restored station may take to meet the others. Until then it must not suggest giving them up.
+	meetWithin = 2 * time.Minute
 )
 
 func (n *Nightly) register() {
@@ -29,13 +30,14 @@ func (n *Nightly) register() {
 
 func (n *Nightly) troubles() (out []monitor.Trouble) {
 	add := func(code, zh, en string, args ...any) {
-		out = append(out, monitor.Trouble{Code: code, Text: alerts.Textf(zh, en, args...)})
+		out = append(out, monitor.Troublef(code, zh, en, args...))
 	}
-	switch why := n.cfg.Peer.Rejoining(); {
-	case errors.Is(why, cluster.ErrAlone):
+	why, waited := n.cfg.Peer.Rejoining(), time.Since(n.current().since) > meetWithin
+	switch {
+	case waited && errors.Is(why, cluster.ErrAlone):
 		add("restore_waits", "本站已从备份恢复，但联系不上任何其他站点。请检查网线和路由器。还不行就请技术人员让本机使用原来的地址；如果其他站点都已不在，由技术人员清空目录，加 --yes-the-others-are-gone 重新恢复。",
 			"This station was restored from a backup and reaches no other. Check the network, and have a technician give this machine the old address or, if all others are gone, restore again into an empty directory with --yes-the-others-are-gone.")
-	case errors.Is(why, record.ErrVotersSilent):
+	case waited && errors.Is(why, record.ErrVotersSilent):
 		add("restore_waits", "本站已从备份恢复，但多数投票站点没有应答。请让它们开机联网；如果它们已经不在，请技术人员运行 hive recover。",
 			"This station was restored from a backup, and most voters do not answer. Bring them back; if they are gone for good, have a technician run hive recover.")
 	case errors.Is(why, record.ErrTwin):
@@ -51,7 +53,7 @@ func (n *Nightly) troubles() (out []monitor.Trouble) {
 			"No backups are set up. If this station's disk fails, the county can admit and expel no station any more. Have a technician run hive backup setup here.")
 	case s.station.Backup.Folder == "":
 	case errors.Is(s.folder, errNoFolder):
-		add("backup_folder", "无法备份。请看看备份磁盘是否插好；还不行就请技术人员处理，并转告：%s。", "No backups can be made. See that the disk is plugged in, or tell a technician: %s.", s.folder)
+		add("backup_folder", "无法备份，磁盘坏了就会丢记录。请看看备份磁盘是否插好；还不行就请技术人员处理，并转告：%s。", "No backups can be made. See that the disk is plugged in, or tell a technician: %s.", s.folder)
 	case s.failed != nil || s.folder != nil:
 		if s.failed == nil {
 			s.failed = s.folder

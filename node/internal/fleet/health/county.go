@@ -8,6 +8,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/gossip"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/host/monitor"
 )
 
 const (
@@ -67,9 +68,9 @@ func (w *Watcher) County() api.CountyHealth {
 		}
 		row.Retired = w.cfg.Peer.IsRevoked(s.ID)
 		if _, paired := w.cfg.KindOf(s.ID); paired && row.State == api.StationPlanned && !row.Retired {
-			row.Troubles = append(row.Troubles, api.Trouble(trouble("never_came",
-				"设备已配对，但还没有连上来过。请让人检查它的电源和网络；还不行就按“更换或清退”，再重新配对。",
-				"A box was paired, but has never connected. Have its power and network checked; if that fails, press Replace or expel, and pair again.")))
+			row.Troubles = append(row.Troubles, shown(monitor.Troublef("never_came",
+				"设备已配对，但还没有连上来过，那里收不到报警。请让人检查它的电源和网络；还不行就按“更换或清退”，再重新配对。",
+				"A box was paired, but has never connected, so its place gets no alarms. Have its power and network checked; if that fails, press Replace or expel, and pair again.")))
 		}
 		out.Stations = append(out.Stations, row)
 	}
@@ -109,16 +110,16 @@ func describe(s alerts.ListedStation, state string, m gossip.Member, e *entry, n
 			row.Troubles = e.Report.troubles()
 		}
 		if current && e.lostKiosk() {
-			figures.Kiosk, row.Troubles = api.KioskDown, append(row.Troubles, api.Trouble(kioskDown()))
+			figures.Kiosk, row.Troubles = api.KioskDown, append(row.Troubles, shown(kioskDown()))
 		}
 	}
 	if state == api.StationSilent {
-		row.Troubles = append(row.Troubles, api.Trouble(trouble(codeSilent,
+		row.Troubles = append(row.Troubles, shown(monitor.Troublef(codeSilent,
 			"设备失联，那里收不到别处的报警。请打电话给%s（号码在“人员”里），让人检查插头、路由器和网线；用 4G 的查一下是否欠费。",
 			"The box is silent, and gets no alarms from elsewhere. Call %s (People has the numbers), and have the plug, the router and the cable checked, or the SIM card's credit.",
 			whomToCall(s.Kind))))
 	}
-	slices.SortStableFunc(row.Troubles, func(a, b api.Trouble) int { return cmp.Compare(severity(a), severity(b)) })
+	slices.SortStableFunc(row.Troubles, bySeverity)
 	return row
 }
 
@@ -150,6 +151,8 @@ func severity(t api.Trouble) int {
 	}
 	return len(worstFirst)
 }
+
+func bySeverity(a, b api.Trouble) int { return cmp.Compare(severity(a), severity(b)) }
 
 // rank orders stations: by their worst trouble, then by their state.
 func rank(s api.StationHealth) int {

@@ -62,6 +62,7 @@ type Config struct {
 	ExpiryPause      func() time.Duration
 	PostClocks       func() map[alerts.StationID]time.Duration
 	LacksTimeServer  func() bool
+	Network          func() []alerts.Text // why other stations do not reach this one as they should
 	Screens          func() int
 	OpenIncidents    func() int
 	Traffic          func() map[string]trust.Flow

@@ -97,9 +97,9 @@ func (c *county) start(id alerts.StationID, dir string) *station {
 		Screens:          func() int { return int(time.Now().Unix() % 7) },
 		ExpiryPause:      func() time.Duration { return 0 },
 		PostClocks:       func() map[alerts.StationID]time.Duration { return nil },
-		LacksTimeServer:  func() bool { return false },
-		Traffic:          s.Traffic,
-		OpenIncidents:    func() int { return 0 },
+		Network:          func() []alerts.Text { return nil }, LacksTimeServer: func() bool { return false },
+		Traffic:       s.Traffic,
+		OpenIncidents: func() int { return 0 },
 	})
 	m.Trouble(func() []monitor.Trouble { return s.troubles })
 	c.running[id] = s

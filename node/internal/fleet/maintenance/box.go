@@ -25,7 +25,6 @@ type BoxConfig struct {
 	Monitor *monitor.Monitor
 	Person  func(alerts.PersonID) (alerts.Person, bool)
 	Health  func() (api.StationReport, []api.Trouble)
-	Ready   func() error
 	Guard   guard.Guard
 	Restart func(context.Context) // called once at most
 	Reboot  Reboot

@@ -90,10 +90,9 @@ func (b *Box) writeStatus(w io.Writer) error {
 	s.Report, s.Troubles = b.cfg.Health()
 	s.Modem, s.Loudspeaker = b.cfg.Machine.Settings(b.cfg.Station.Notifiers)
 	s.Reboots = b.cfg.Reboot.possible()
-	if err := b.cfg.Ready(); err != nil {
-		s.Warnings = append(s.Warnings, alerts.TextOf(err))
+	for _, t := range s.Troubles {
+		s.Warnings = append(s.Warnings, t.Text)
 	}
-	s.Warnings = append(s.Warnings, b.cfg.Monitor.ImpersonalWarnings()...)
 	return json.NewEncoder(w).Encode(s)
 }
 

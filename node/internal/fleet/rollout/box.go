@@ -62,16 +62,16 @@ func (b Box) troubles() []monitor.Trouble {
 	}
 	if _, err := b.key(); err != nil {
 		return []monitor.Trouble{{Code: "upgrade_no_key", Text: alerts.Textf(
-			"没有可用的发布公钥，不能远程升级。请技术人员把本县的 release.pub 放到这台设备的 %s；用镜像装其他设备时，开机前先把它和 county.json 放在一起。",
-			"It has no usable release key, and takes no upgrade over the mesh. Have a technician put the county's release.pub there as %s. For further boxes from the image, put it beside county.json before the first boot.",
+			"没有可用的发布公钥，不能远程升级。村里的设备请换一台：写好镜像后，开机前把本县的 release.pub 和 county.json 放在一起。派出所或中心请技术人员把它放到 %s。",
+			"It has no usable release key, and takes no upgrade over the mesh. Replace a box with one that had the county's release.pub beside county.json at its first boot. At a post or centre, have a technician put it there as %s.",
 			release.KeyFile)}}
 	}
 	if _, err := os.Stat(b.Repack); err == nil {
 		return nil
 	}
 	return []monitor.Trouble{{Code: "upgrade_no_way_back", Text: alerts.Text{
-		Zh: "这台设备缺少 dpkg-repack，不能远程升级。请技术人员在设备上运行 apt-get install dpkg-repack。",
-		En: "This box lacks dpkg-repack, and will refuse every upgrade over the mesh. Have a technician run apt-get install dpkg-repack on it.",
+		Zh: "这台设备缺少 dpkg-repack，不能远程升级。请换一台用镜像装的设备，或请装它的技术人员运行 apt-get install dpkg-repack。",
+		En: "This box lacks dpkg-repack, and will refuse every upgrade over the mesh. Replace it with a box made from the image, or have the technician who installed it run apt-get install dpkg-repack.",
 	}}}
 }
 

@@ -168,7 +168,7 @@ func ownTroubles(r *alerts.Rollout, own report) []monitor.Trouble {
 	if own.State != wentBack && own.State != refused {
 		return nil
 	}
-	text := alerts.Textf("升级到 %s：%s", "Upgrade to %s: %s", r.Version, own.text(nil))
+	text := alerts.Textf("没能升级到 %s，本站仍用旧版本。%s请到“升级”页重试。", "The upgrade to %s failed, so this station keeps its version. %s Retry on the upgrades page.", r.Version, own.text(nil))
 	return []monitor.Trouble{{Code: "upgrade_" + string(own.State), Text: text}}
 }
 

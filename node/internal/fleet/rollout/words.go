@@ -27,7 +27,7 @@ var states = map[state]struct {
 	unheard:     {api.GroupWaiting, "现在联系不上。它联网后会自己跟上。", "It cannot be reached. It catches up when it is back."},
 	unreported:  {api.GroupWaiting, "它在线，正在等它报告情况，一般不超过两分钟。", "It is online. Its report usually comes within two minutes."},
 	noSource:    {api.GroupWaiting, "在等派出所或中心发来升级包。如果几小时都这样，请重新上传。", "It waits for a post or centre to send the packages. If that takes hours, upload the release again."},
-	noRoom:      {api.GroupWaiting, "磁盘存不下升级包。请技术人员清理或检查磁盘。", "Its disk does not take the packages. Have a technician make room, or check the disk."},
+	noRoom:      {api.GroupWaiting, "磁盘存不下升级包。村里的设备请换一台；派出所或中心请技术人员腾出空间。", "Its disk does not take the packages. Replace a box; at a post or centre, have a technician make room."},
 	outOfReach:  {api.GroupWaiting, "它自己还不正常，或连不上县记录。请在“站点”页查看原因。", "It is not ready, or cannot reach the county's record. The stations page says why."},
 	drained:     {api.GroupWaiting, "技术人员正在维护它（hive drain）。", "A technician has drained it (hive drain)."},
 	alarmNearby: {group: api.GroupWaiting}, // in the guard's words

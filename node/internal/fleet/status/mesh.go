@@ -14,14 +14,15 @@ import (
 	"hivemesh/cluster"
 	"hivemesh/cluster/gossip"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // Mesh returns the state of the mesh as this station sees it.
 func (r *Reporter) Mesh() api.MeshInfo {
 	zh := translations{}
 	info := api.MeshInfo{Station: r.self.Station, Version: r.version, PID: os.Getpid(), Disk: r.meshDisk(), Held: r.meshHeld(), Web: r.meshWeb(), Zh: zh}
-	for _, w := range r.monitor.WarningTexts() {
-		info.Warnings = append(info.Warnings, zh.add(w))
+	for _, t := range r.monitor.Troubles() {
+		info.Warnings = append(info.Warnings, zh.add(t.InFull()))
 	}
 	info.Gone, info.Key = r.authorityDecisions()
 	if r.health != nil {
@@ -158,6 +159,14 @@ func (r *Reporter) CellState(cell alerts.CellID) (still *alerts.State) {
 
 var errDraining = alerts.Mistakef("本站已为维护转走工作；运行 hive drain --undo 或重启即可恢复",
 	"this station is being drained for maintenance; hive drain --undo or a restart ends that")
+
+func (r *Reporter) troubles() []monitor.Trouble {
+	if !r.peer.Draining() {
+		return nil
+	}
+	return []monitor.Trouble{monitor.Troublef("drained", "本站为维护转走了工作，网页改连别的站点。维护完了，请在“查看设备”里点“重启”。",
+		"This station is drained for maintenance, so its pages use other stations. When that is over, press Restart under Look into the box.")}
+}
 
 // Ready says why this station is not fully in service; nil: it is.
 func (r *Reporter) Ready() error {

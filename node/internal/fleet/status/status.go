@@ -5,6 +5,7 @@
 package status
 
 import (
+	"regexp"
 	"time"
 
 	"hivemesh/alerts"
@@ -80,23 +81,38 @@ type Reporter struct {
 	shortages func() []api.Shortage
 }
 
-// New registers the metrics of the cluster, and the status in a debug bundle.
+// New registers the metrics of the cluster, the trouble of being drained, and the status in a debug bundle.
 func New(cfg Config) *Reporter {
 	r := &Reporter{
 		self: cfg.Self, version: cfg.Version, records: cfg.Records, peer: cfg.Peer, keyring: cfg.Keyring, keys: cfg.Keys,
 		county: cfg.County, view: cfg.View, certs: cfg.Certs, server: cfg.Server, monitor: cfg.Monitor, health: cfg.Health, shortages: cfg.Shortages,
 	}
 	r.monitor.Gauges("hive_build_info", "1, with the version of the program.", []string{"version"}, func(sample monitor.Sample) { sample(1, r.version) })
+	r.monitor.Trouble(r.troubles)
 	r.recordMetrics()
 	r.diskMetrics()
 	r.networkMetrics()
 	r.monitor.Include("status.json", func() any {
 		m := r.Mesh()
-		m.Warnings, m.Zh = monitor.English(r.monitor.ImpersonalWarnings()), nil
+		m.Warnings, m.Zh = nil, nil
+		for _, t := range r.monitor.Troubles() {
+			m.Warnings = append(m.Warnings, t.Text.En)
+		}
 		return m
 	})
 	return r
 }
 
-// Warnings returns what needs the operator's attention although the station is ready.
-func (r *Reporter) Warnings() []string { return r.monitor.Warnings() }
+
+// unguarded matches the codes of troubles that would tell an attacker where a place is deaf, unwatched or without a backup.
+var unguarded = regexp.MustCompile(`^(kiosk_(down|mute)|no_duty|access_log|syslog|backup|restore|upgrade)`)
+
+// Warnings returns the troubles for /readyz, which anybody may read.
+func (r *Reporter) Warnings() (out []string) {
+	for _, t := range r.monitor.Troubles() {
+		if !unguarded.MatchString(t.Code) {
+			out = append(out, t.Text.En)
+		}
+	}
+	return out
+}

@@ -22,6 +22,7 @@ import (
 	"hivemesh/node/internal/host/certs"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/host/listen"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // station is a post whose disk is full.
@@ -91,8 +92,15 @@ func TestAStationInTroubleSaysSoWithoutReadingItsRecord(t *testing.T) {
 func TestTheStatusInABundleNamesNobody(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r, s := open(t)
-		s.Monitor.Warn(func() []alerts.Text { return []alerts.Text{{Zh: "时钟不准", En: "the clock is wrong"}} })
-		s.Monitor.WarnPersonal(func() []alerts.Text { return []alerts.Text{{Zh: "vol-gao 没有号码", En: "vol-gao has no number"}} })
+		s.Monitor.Trouble(func() []monitor.Trouble {
+			return []monitor.Trouble{
+				monitor.Troublef("clock_wrong", "时钟不准", "the clock is wrong").With(alerts.Text{Zh: "vol-gao 没有号码", En: "vol-gao has no number"}),
+				monitor.Troublef("kiosk_mute", "站点屏静音", "the kiosk is mute"),
+			}
+		})
+		if w := strings.Join(r.Warnings(), "; "); !strings.Contains(w, "the clock") || strings.Contains(w, "vol-gao") || strings.Contains(w, "mute") {
+			t.Errorf("anybody is told %q", w)
+		}
 		if w := strings.Join(r.Mesh().Warnings, "; "); !strings.Contains(w, "the clock") || !strings.Contains(w, "vol-gao") {
 			t.Errorf("the operator is told %q", w)
 		}

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"hivemesh/alerts"
 	"hivemesh/node/internal/host/acme"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/host/monitor"
@@ -12,7 +11,6 @@ import (
 
 // report registers what an operator sees of the certificates.
 func (st *Store) report() {
-	st.monitor.Warn(st.warnings)
 	st.monitor.Trouble(st.troubles)
 	st.monitor.Include("certificates.json", func() any { return st.Certificates() })
 	st.monitor.Hide(hideSecrets)
@@ -38,18 +36,6 @@ func (st *Store) report() {
 	ofEach("hive_certificate_overdue", "1 if a certificate cannot be read, or has less than 30 days and less than a quarter of its life left.", func(s Status) float64 {
 		return monitor.Flag(s.Soon || s.Error != "")
 	})
-}
-
-// warnings lists what prevents people from opening this station in a browser, and certificates that were not renewed.
-func (st *Store) warnings() []alerts.Text {
-	out := slices.Concat(st.certificate.warnings(), st.expiryWarnings())
-	if st.acme != nil {
-		return append(out, st.acmeWarnings()...)
-	}
-	if !st.cfg.Demo && !config.IsLoopback(st.cfg.HTTP) && st.Shown() == nil && len(st.certificate.warnings()) == 0 {
-		out = append(out, st.certificate.missingWarning())
-	}
-	return out
 }
 
 // Until returns when the first of this station's own certificates ends.

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"hivemesh/alerts"
+	"hivemesh/node/internal/host/monitor"
 )
 
 // Use is what a certificate is for.
@@ -152,23 +153,15 @@ func readLeaf(path string) (*x509.Certificate, error) {
 	return c, nil
 }
 
-// expiryWarnings reports certificates that should have been renewed. The web certificate has warnings of its own.
-func (st *Store) expiryWarnings() (out []alerts.Text) {
-	if st.cfg.Demo {
-		return nil
-	}
-	for _, s := range st.ownCertificates() {
-		if s.Soon && s.Use != UseWeb {
-			out = append(out, alerts.Textf("%s 的证书（%s）：%s。%s", "certificate of %s (%s): %s; renewed by: %s", s.Name, s.Use, s.end(), alerts.Text{Zh: st.advice(s.Use).Zh, En: s.Renewal}))
-		}
-	}
+// handedOutTroubles reports certificates of other stations that should have been renewed.
+func (st *Store) handedOutTroubles() []monitor.Trouble {
 	late := slices.DeleteFunc(slices.Clone(st.handedOutCertificates()), func(s Status) bool { return !s.Soon && s.Error == "" })
 	if len(late) == 0 {
-		return out
+		return nil
 	}
 	first := slices.MinFunc(late, func(a, b Status) int { return cmp.Compare(a.Days, b.Days) })
-	return append(out, alerts.Textf("本站发放的证书有 %d 张没有续期，最早的是 %s：%s。运行 hive certs 可列出全部",
-		"certificates that this station hands out: %d were not renewed, first %s: %s. hive certs lists them", len(late), first.File, first.end()))
+	return []monitor.Trouble{monitor.Troublef("certificate_ends", "本站发放的证书有 %d 张没有续期，过期后那些站点就打不开。最早的是 %s：%s。请技术人员续期，hive certs 可列出全部。",
+		"Of the certificates that this station hands out, %d were not renewed, first %s: %s. Have a technician renew them; hive certs lists them.", len(late), first.File, first.end())}
 }
 
 // end says when the certificate ends, or why that is unknown.

@@ -41,7 +41,6 @@ type LAN struct {
 // NewLAN returns a listener that opens nothing before Serve.
 func NewLAN(listen Func, mon *monitor.Monitor) *LAN {
 	l := &LAN{listen: listen, log: mon.Log().Named("inputs"), byPeer: map[netip.Addr]int{}}
-	mon.Warn(l.warnings)
 	mon.Trouble(l.troubles)
 	return l
 }
@@ -115,20 +114,12 @@ func (l *LAN) URL() string {
 	return "http://" + netip.AddrPortFrom(ip, at.Port()).String()
 }
 
-func (l *LAN) warnings() []alerts.Text {
-	if p := l.port.Load(); p != nil && p.err != nil {
-		return []alerts.Text{alerts.Textf("inputs.listen：设备接入的地址打不开（%v）。请关掉占用该端口的程序，或在 station.yaml 里改正地址",
-			"inputs.listen: its address does not open: %v; end what uses that port, or correct it in station.yaml", p.err)}
-	}
-	return nil
-}
-
 func (l *LAN) troubles() []monitor.Trouble {
-	if p := l.port.Load(); p == nil || p.err == nil {
+	p := l.port.Load()
+	if p == nil || p.err == nil {
 		return nil
 	}
-	return []monitor.Trouble{{Code: "inputs_not_listening", Text: alerts.Text{
-		Zh: "设备接入的局域网端口打不开，摄像机等设备报不了警。请检查网线，并请技术人员核对 station.yaml 里的 inputs.listen：地址是不是本机的，端口有没有被占用。",
-		En: "The listener for inputs does not open, so cameras on the station's network cannot raise alerts. Check the cable, and that inputs.listen in station.yaml names this machine's address and a free port.",
-	}}}
+	return []monitor.Trouble{monitor.Troublef("inputs_not_listening",
+		"设备接入的局域网端口打不开，摄像机等设备报不了警。请检查网线，再到“站点”页点“设置”，核对局域网端口：地址要是本机的，端口不能被占用。原因：%v",
+		"The listener for inputs does not open, so cameras cannot raise alerts. Check the cable, and that its address in the station's Settings is this machine's, with a free port. The cause: %v", p.err)}
 }

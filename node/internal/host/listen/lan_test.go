@@ -121,13 +121,13 @@ func TestABusyPortForInputsIsATroubleUntilItIsFree(t *testing.T) {
 			t.Fatal(err)
 		}
 		s := serveLAN(t, box)
-		if len(s.mon.Troubles()) != 1 || len(s.warnings()) != 1 || s.URL() != "" {
-			t.Errorf("while it is busy: %v, %v, URL %q", s.mon.Troubles(), s.warnings(), s.URL())
+		if len(s.mon.Troubles()) != 1 || s.URL() != "" {
+			t.Errorf("while it is busy: %v, URL %q", s.mon.Troubles(), s.URL())
 		}
 		other.Close()
 		time.Sleep(kioskRetry + time.Second)
-		if len(s.mon.Troubles())+len(s.warnings()) != 0 || s.URL() != "http://"+box.Addr(8071) || !s.answers("192.168.1.64") {
-			t.Errorf("once it is free: %v, %v, URL %q", s.mon.Troubles(), s.warnings(), s.URL())
+		if len(s.mon.Troubles()) != 0 || s.URL() != "http://"+box.Addr(8071) || !s.answers("192.168.1.64") {
+			t.Errorf("once it is free: %v, URL %q", s.mon.Troubles(), s.URL())
 		}
 	})
 }

@@ -92,7 +92,7 @@ func (s *Server) KioskURL() string {
 // Serve answers with h until stop is called. Requests to the kiosk's address have a context that derives from viaKiosk. ended
 // gets the error that stopped the server; nil after stop.
 func (s *Server) Serve(viaKiosk context.Context, h http.Handler, secure *tls.Config, ended chan<- error) (stop func() error) {
-	s.monitor.Warn(s.warnings)
+	s.monitor.Trouble(s.troubles)
 	s.http = &http.Server{
 		Handler: h, ReadHeaderTimeout: headerTimeout, IdleTimeout: idleTimeout,
 		ErrorLog: zap.NewStdLog(s.log.Named("http")),
@@ -135,10 +135,11 @@ func shutDown(server *http.Server) error {
 	return nil
 }
 
-func (s *Server) warnings() []alerts.Text {
+func (s *Server) troubles() []monitor.Trouble {
 	if k := s.kiosk.Load(); k != nil && k.err != nil {
-		return []alerts.Text{alerts.Textf("kiosk：站点屏的地址打不开（%v）。请关掉占用该端口的程序，或在 station.yaml 里给 kiosk 换一个地址",
-			"kiosk: its address does not open: %v; end what uses that port, or say another as kiosk in station.yaml", k.err)}
+		return []monitor.Trouble{monitor.Troublef("kiosk_not_listening",
+			"站点屏的地址打不开，没法在屏上报警。请重启这台机器；还不行就请技术人员关掉占用该端口的程序，或给 kiosk 换一个地址。原因：%v",
+			"The kiosk's address does not open, so nobody can raise an alert there. Restart the machine; if that fails, have a technician end what uses the port, or set kiosk to another. The cause: %v", k.err)}
 	}
 	return nil
 }

@@ -121,7 +121,7 @@ func TestABusyKioskPortIsTakenOnceItIsFree(t *testing.T) {
 		s := serveInMemory(t, box)
 		time.Sleep(3 * kioskRetry / 2)
 		s.answers("https://"+s.Addr().String(), "tls true, kiosk false")
-		if w := s.monitor.Warnings(); len(w) != 1 || !strings.HasPrefix(w[0], "kiosk:") || s.KioskURL() != "" {
+		if w := s.monitor.Warnings(); len(w) != 1 || !strings.HasPrefix(w[0], "The kiosk's address does not open") || s.KioskURL() != "" {
 			t.Errorf("while the port is busy: warnings %q, kiosk at %q", w, s.KioskURL())
 		}
 

@@ -23,9 +23,10 @@ func TestABundleHasNothingPersonalAndNoSecret(t *testing.T) {
 	m := New("hancun-post", zap.New(core))
 	m.Log().Info("record opened")
 	m.PrivateLog().Warn("text not sent", zap.String("person", "vol-gao"))
-	m.Warn(func() []alerts.Text { return []alerts.Text{{Zh: "磁盘快满了", En: "the disk is low"}} })
-	m.WarnPersonal(func() []alerts.Text { return []alerts.Text{{Zh: "vol-xu 没有号码", En: "vol-xu has no number"}} })
-	m.Include("status.json", func() any { return m.ImpersonalWarnings() })
+	m.Trouble(func() []Trouble {
+		return []Trouble{Troublef("disk_low", "磁盘快满了", "the disk is low").With(alerts.Text{Zh: "vol-xu 没有号码", En: "vol-xu has no number"})}
+	})
+	m.Include("status.json", func() any { return m.Troubles()[0].Text })
 	m.Hide(func(cfg *config.Station) { cfg.Notifiers.Webhook = LeftOut })
 	m.Gauge("hive_example", "An example.", func() float64 { return 7 })
 
@@ -44,7 +45,7 @@ func TestABundleHasNothingPersonalAndNoSecret(t *testing.T) {
 			}
 		}
 	}
-	if journal.FilterMessage("text not sent").Len() != 1 || !slices.Contains(m.Warnings(), "vol-xu has no number") {
+	if journal.FilterMessage("text not sent").Len() != 1 || !slices.Contains(m.Warnings(), "the disk is low\n  vol-xu has no number") {
 		t.Errorf("the operator must see both: the log has %v, the warnings are %q", journal.All(), m.Warnings())
 	}
 }

@@ -65,7 +65,7 @@ type Watch struct {
 	cfg            Config
 	start, checked time.Time
 	over           map[alerts.IncidentID]time.Time // since when nothing is left of an open incident's silence
-	trackers       []*tracker                      // nil while another station decides about troubles
+	reminders      *reminders                      // nil while another station decides about troubles
 }
 
 // New returns a watch that has seen nothing yet.
@@ -80,11 +80,10 @@ func (w *Watch) Tick() {
 	}
 	w.checked = time.Now()
 	now, known := w.cfg.Peer.KnownTime()
-	if !known || !w.cfg.County.Understands(alerts.FormatSilence) {
-		return
+	if known && w.cfg.County.Understands(alerts.FormatSilence) {
+		w.watchSilence(now)
 	}
-	w.watchSilence(now)
-	if w.cfg.County.Understands(alerts.FormatGrids) {
+	if w.cfg.County.Understands(alerts.FormatGrids) { // also by a guessed time, which may be the trouble
 		w.watchTroubles(now)
 	}
 }

@@ -1,6 +1,7 @@
 package outage
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -12,6 +13,8 @@ import (
 const (
 	// troubleAfter is how long a trouble lasts before the admins are told. Every station reports within that time.
 	troubleAfter = 10 * time.Minute
+	// silentAfter replaces troubleAfter for a station that is out of reach.
+	silentAfter = 2 * time.Hour
 	// steadyFor replaces backFor once a trouble has come back within a day, so that one that comes and goes keeps its incident.
 	steadyFor = 6 * time.Hour
 	// maxPerDay limits the incidents of one kind in a day of the county's calendar.
@@ -25,26 +28,29 @@ type spell struct {
 	relapse     bool
 }
 
-func (s spell) lasted() bool { return s.last.Sub(s.since) >= troubleAfter }
+func (k kind) lasted(s spell) bool { return s.last.Sub(s.since) >= cmp.Or(k.after, troubleAfter) }
 
-func (s spell) over() bool {
+func (k kind) over(s spell) bool {
 	if s.relapse {
 		return time.Since(s.last) > steadyFor
 	}
-	return time.Since(s.last) > backFor
+	return time.Since(s.last) > cmp.Or(k.quiet, backFor)
 }
 
 // tracker follows one kind of trouble in the whole county. The county has one open incident of a kind: when a further station
 // gets the trouble, and after askAgain, a new one replaces it.
 type tracker struct {
 	kind
-	start    time.Time
+	start    time.Time // when this station began to decide
 	incident func(alerts.IncidentID) (*alerts.Incident, bool)
 	spells   map[alerts.StationID]spell
 }
 
-// reports says whether a station's row has its present troubles.
-func reports(s api.StationHealth, now time.Time) bool {
+// knows reports whether a station's row tells if it has this trouble now.
+func (k kind) knows(s api.StationHealth, now time.Time) bool {
+	if k.name == silence {
+		return s.State != api.StationUnknown
+	}
 	return s.State == api.StationUp && s.ReportedAt != nil && now.Sub(time.Time(*s.ReportedAt)) < troubleAfter
 }
 
@@ -54,15 +60,15 @@ func (t *tracker) observe(stations []api.StationHealth, now time.Time) {
 	for _, s := range stations {
 		one := t.spells[s.ID]
 		switch {
-		case s.State == api.StationPlanned:
+		case s.State == api.StationPlanned && t.at(s) == "":
 			continue
-		case !reports(s, now):
-			if one.lasted() && !one.over() {
+		case !t.knows(s, now):
+			if t.lasted(one) && !t.over(one) {
 				one.last = time.Now()
 			}
 		case t.at(s) == "":
-		case one.over():
-			one = spell{since: time.Now(), last: time.Now(), orEarlier: time.Since(t.start) < backFor, relapse: one.lasted()}
+		case t.over(one):
+			one = spell{since: time.Now(), last: time.Now(), orEarlier: time.Since(t.start) < cmp.Or(t.quiet, backFor), relapse: t.lasted(one)}
 		default:
 			one.last = time.Now()
 		}
@@ -83,7 +89,7 @@ func (t *tracker) due(stations []api.StationHealth, now time.Time) (alerts.Incid
 	for _, s := range stations {
 		switch one := t.spells[s.ID]; {
 		case t.at(s) == "":
-		case one.lasted() && !one.isAnsweredBy(latest, now):
+		case t.lasted(one) && !one.isAnsweredBy(latest, now):
 			fresh = append(fresh, s)
 		default:
 			rest = append(rest, s)
@@ -128,11 +134,11 @@ func (t *tracker) ended(i *alerts.Incident, stations []api.StationHealth, now ti
 	lasts := func(s api.StationHealth) bool {
 		one, seen := t.spells[s.ID]
 		if !seen { // after a restart, only the incident says whose report to wait for
-			return s.ID == i.Home() && s.State != api.StationPlanned && !reports(s, now)
+			return s.ID == i.Home() && s.State != api.StationPlanned && !t.knows(s, now)
 		}
-		return !one.over()
+		return !t.over(one)
 	}
-	if time.Since(t.start) < troubleAfter || slices.ContainsFunc(stations, lasts) {
+	if time.Since(t.start) < max(t.quiet, troubleAfter) || slices.ContainsFunc(stations, lasts) {
 		return ""
 	}
 	return "已经没有站点报告这个故障"

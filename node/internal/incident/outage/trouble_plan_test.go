@@ -12,16 +12,17 @@ import (
 	"hivemesh/node/api"
 )
 
-// fleet is a county as a tracker of modems sees it, minute by minute.
+// fleet is a county as the station that reminds sees it, minute by minute.
 type fleet struct {
-	t        *testing.T
-	tracker  *tracker
-	stations []api.StationHealth
-	raised   []*alerts.Incident
+	t         *testing.T
+	code      string // of the trouble that fail gives
+	reminders *reminders
+	stations  []api.StationHealth
+	raised    []*alerts.Incident
 }
 
 func (f *fleet) restart() {
-	f.tracker = &tracker{kind: kinds[3], start: time.Now(), incident: func(id alerts.IncidentID) (*alerts.Incident, bool) {
+	f.reminders = &reminders{trackers: map[string]*tracker{}, start: time.Now(), incident: func(id alerts.IncidentID) (*alerts.Incident, bool) {
 		if k := slices.IndexFunc(f.raised, func(i *alerts.Incident) bool { return i.ID == id }); k >= 0 {
 			return f.raised[k], true
 		}
@@ -36,7 +37,7 @@ func (f *fleet) set(n int, state string, fails bool) {
 	}
 	f.stations[n].State, f.stations[n].Troubles = state, nil
 	if fails {
-		f.stations[n].Troubles = []api.Trouble{{Code: "modem_fails", Text: alerts.Text{Zh: "没有 SIM 卡。"}}}
+		f.stations[n].Troubles = []api.Trouble{{Code: f.code, Text: alerts.Text{Zh: "没有 SIM 卡。"}}}
 	}
 }
 
@@ -50,22 +51,27 @@ func (f *fleet) pass(d time.Duration) {
 		for k := range f.stations {
 			f.stations[k].ReportedAt = new(alerts.Stamp(now))
 		}
-		f.tracker.observe(f.stations, now)
-		if id, about := f.tracker.due(f.stations, now); id != "" {
-			f.raised = append(f.raised, &alerts.Incident{ID: id, Station: about[0].ID, RaisedAt: now, Status: alerts.StatusReported, Raised: *f.tracker.raised(about, nil)})
-		}
-		for _, i := range f.raised {
-			if !i.Status.Closed() && f.tracker.ended(i, f.stations, now) != "" {
-				i.Status = alerts.StatusCancelled
+		for _, t := range f.reminders.observe(f.stations, f.open(), now) {
+			if id, about := t.due(f.stations, now); id != "" {
+				f.raised = append(f.raised, &alerts.Incident{ID: id, Station: about[0].ID, RaisedAt: now, Status: alerts.StatusReported, Raised: *t.raised(about, nil)})
+			}
+			for _, i := range f.open() {
+				if i.Raised.Category == t.category() && t.ended(i, f.stations, now) != "" {
+					i.Status = alerts.StatusCancelled
+				}
 			}
 		}
 	}
 }
 
+func (f *fleet) open() []*alerts.Incident {
+	return slices.DeleteFunc(slices.Clone(f.raised), func(i *alerts.Incident) bool { return i.Status.Closed() })
+}
+
 func (f *fleet) after(d time.Duration, raised, open int) {
 	f.t.Helper()
 	f.pass(d)
-	left := slices.DeleteFunc(slices.Clone(f.raised), func(i *alerts.Incident) bool { return i.Status.Closed() })
+	left := f.open()
 	if len(f.raised) != raised || len(left) != open {
 		f.t.Fatalf("%d raised and %d open, want %d and %d", len(f.raised), len(left), raised, open)
 	}
@@ -132,16 +138,62 @@ func TestTroubles(t *testing.T) {
 			}
 		},
 	} {
-		t.Run(name, func(t *testing.T) {
-			synctest.Test(t, func(t *testing.T) {
-				f := &fleet{t: t}
-				f.restart()
-				f.pass(time.Hour)
-				f.fail(0)
-				f.after(troubleAfter, 0, 0)
-				f.after(interval, 1, 1)
-				story(f)
+		for _, code := range []string{"modem_fails", "of_a_later_program"} {
+			t.Run(name+"/"+code, func(t *testing.T) {
+				inFleet(t, code, func(f *fleet) {
+					f.fail(0)
+					f.after(troubleAfter, 0, 0)
+					f.after(interval, 1, 1)
+					story(f)
+				})
 			})
-		})
+		}
 	}
+}
+
+func inFleet(t *testing.T, code string, story func(f *fleet)) {
+	synctest.Test(t, func(t *testing.T) {
+		f := &fleet{t: t, code: code}
+		f.restart()
+		f.pass(time.Hour)
+		story(f)
+	})
+}
+
+func TestASilentStationReachesTheAdminsAfterItsVillage(t *testing.T) {
+	inFleet(t, "silent", func(f *fleet) {
+		f.set(0, api.StationSilent, true)
+		f.after(silentAfter, 0, 0)
+		f.after(interval, 1, 1)
+		f.restart()
+		f.after(day, 1, 1)
+		f.mend(0)
+		f.after(backFor+interval, 1, 0)
+	})
+}
+
+func TestATroubleThatARestartHidesIsNotToldAgain(t *testing.T) {
+	inFleet(t, "no_time_server", func(f *fleet) {
+		f.fail(0)
+		f.after(time.Hour, 1, 1)
+		f.mend(0)
+		f.restart()
+		f.pass(16 * time.Minute)
+		f.fail(0)
+		f.after(time.Hour, 1, 1)
+		if card := CardOf(f.raised[0]); card.What != "没有 SIM 卡" {
+			t.Errorf("the push says %+v", card)
+		}
+	})
+}
+
+func TestABoxThatInventsCodesCannotFloodTheAdmins(t *testing.T) {
+	inFleet(t, "", func(f *fleet) {
+		for n := range 3 * maxKinds {
+			f.code = fmt.Sprint("invented_", n)
+			f.fail(0)
+			f.pass(troubleAfter + 2*interval)
+		}
+		f.after(interval, maxKinds, 0)
+	})
 }

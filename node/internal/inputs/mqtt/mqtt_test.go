@@ -122,8 +122,8 @@ func TestAProblemThatLastsIsTrouble(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := &Client{status: status{log: zap.NewNop()}}
 		c.status.set(unreachable, nil)
-		if _, has := c.Trouble(); has || len(c.Warnings()) != 1 {
-			t.Errorf("at once: trouble %v, warnings %q", has, c.Warnings())
+		if text, has := c.Trouble(); has || text != warnings[unreachable] {
+			t.Errorf("at once: trouble %v, text %q", has, text)
 		}
 		time.Sleep(troubleAfter)
 		c.status.set(gatewayOffline, nil)
@@ -131,8 +131,8 @@ func TestAProblemThatLastsIsTrouble(t *testing.T) {
 			t.Error("no trouble although one problem has followed the other")
 		}
 		c.status.set(none, nil)
-		if _, has := c.Trouble(); has || c.Warnings() != nil {
-			t.Errorf("afterwards: trouble %v, warnings %q", has, c.Warnings())
+		if text, has := c.Trouble(); has || text.En != "" {
+			t.Errorf("afterwards: trouble %v, text %q", has, text)
 		}
 	})
 }

@@ -28,20 +28,20 @@ const (
 
 var warnings = map[problem]alerts.Text{
 	unreachable: {
-		Zh: "inputs.broker：连不上 MQTT 服务器，接在它上面的设备报不了警。请检查它是否在运行，以及 station.yaml 里的地址",
-		En: "inputs.broker: the MQTT broker does not answer, so its devices raise no alerts. Check that it runs, and its address in station.yaml",
+		Zh: "连不上 MQTT 服务器，接在它上面的按钮和传感器报不了警。请检查网关的电源和网线，再到“站点”页点“设置”，核对 MQTT 服务器。",
+		En: "The MQTT broker does not answer, so its buttons and sensors raise no alerts. Check the gateway's power and cable, and its address in the station's Settings.",
 	},
 	loginRefused: {
-		Zh: "inputs.broker：MQTT 服务器拒绝本站登录，接在它上面的设备报不了警。请改正 station.yaml 里的用户名和密码，然后重启本站",
-		En: "inputs.broker: the MQTT broker refuses this station, so its devices raise no alerts. Correct the user and password in station.yaml, and restart the station",
+		Zh: "MQTT 服务器拒绝本站登录，接在它上面的按钮和传感器报不了警。请到“站点”页点“设置”，重填用户名和密码。",
+		En: "The MQTT broker refuses this station, so its buttons and sensors raise no alerts. Type the user and password again in the station's Settings.",
 	},
 	topicRefused: {
-		Zh: "inputs.broker：MQTT 服务器拒绝订阅某台设备的主题，这台设备报不了警。请用 hive inputs 核对主题，并检查服务器的访问权限",
-		En: "inputs.broker: the MQTT broker refuses the topic of an input, which therefore raises no alerts. Check the topics in hive inputs, and the broker's access rules",
+		Zh: "MQTT 服务器拒绝订阅某台设备的主题，这台设备报不了警。请在“设备接入”页核对这台设备的主题，并检查服务器的访问权限。",
+		En: "The MQTT broker refuses the topic of an input, which therefore raises no alerts. Check the input's topic on the page of inputs, and the broker's access rules.",
 	},
 	gatewayOffline: {
-		Zh: "inputs.broker：Zigbee2MQTT 已离线，接在它上面的设备报不了警。请检查它是否在运行，Zigbee 适配器是否插好",
-		En: "inputs.broker: Zigbee2MQTT is offline, so its devices raise no alerts. Check that it runs, and that its Zigbee adapter is plugged in",
+		Zh: "Zigbee2MQTT 已离线，无线按钮和传感器报不了警。请把网关断电重启，并检查 Zigbee 适配器是否插好。",
+		En: "Zigbee2MQTT is offline, so wireless buttons and sensors raise no alerts. Switch the gateway off and on, and check that its Zigbee adapter is plugged in.",
 	},
 }
 
@@ -92,21 +92,8 @@ func (c *Client) State() (has, up bool) {
 	return c != nil, p == none
 }
 
-// Warnings tells the operator what is wrong now, and what to do.
-func (c *Client) Warnings() []alerts.Text {
-	if p, _ := c.problem(); warnings[p].En != "" {
-		return []alerts.Text{warnings[p]}
-	}
-	return nil
-}
-
-// Trouble returns what the stations page says of a problem that lasts.
+// Trouble returns what is wrong now and what to do, and whether that has lasted long enough to be a trouble.
 func (c *Client) Trouble() (text alerts.Text, has bool) {
-	if p, lasted := c.problem(); warnings[p].En == "" || lasted < troubleAfter {
-		return text, false
-	}
-	return alerts.Text{
-		Zh: "收不到传感器网关的消息，无线按钮和传感器可能报不了警。请检查网关的电源和网线；在“站点”页点“查看设备”可看到原因。",
-		En: "The MQTT broker or the Zigbee gateway fails, so wireless buttons and sensors may raise no alerts. Check its power and cable; look into the box on the stations page for the reason.",
-	}, true
+	p, lasted := c.problem()
+	return warnings[p], warnings[p].En != "" && lasted >= troubleAfter
 }

@@ -165,8 +165,8 @@ func TestWhatOnlyCallsSayStaysApart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := start(t, roomtest.Box, true)
 		s.set(Keys.ID(), Keys.phrase().name, s.offer(hum(200)))
-		if s.asked > 0 || len(s.warnings()) > 0 {
-			t.Errorf("a village fetched %d words, and warns %q", s.asked, s.warnings())
+		if s.asked > 0 || len(s.troubles()) > 0 {
+			t.Errorf("a village fetched %d words, and warns %q", s.asked, s.troubles())
 		}
 		s.is(Keys.ID(), "")
 

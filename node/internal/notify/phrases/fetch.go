@@ -12,6 +12,7 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/cluster/media"
 	"hivemesh/cluster/retry"
+	"hivemesh/node/internal/host/monitor"
 )
 
 const (
@@ -157,10 +158,10 @@ func (l *Library) deleteFormer() {
 	}
 }
 
-func (l *Library) warnings() []alerts.Text {
+func (l *Library) troubles() []monitor.Trouble {
 	if n := l.lacking.Load(); n > 0 {
-		return []alerts.Text{alerts.Textf("大喇叭有 %d 段录音还没有取到或存不下来，本站广播时会略过它们",
-			"%d of the loudspeakers' recorded phrases could not be fetched or stored yet; announcements here leave them out", n)}
+		return []monitor.Trouble{monitor.Troublef("phrases_missing", "大喇叭缺少录音，广播时会略过它们。有 %d 段还没有取到或存不下来。请确认派出所或中心在线、本站的存储没有满；还不行就重录一遍。",
+			"The loudspeaker lacks recorded phrases, and announcements leave them out. %d could not be fetched or stored yet. Check that a post or centre is online and this disk is not full, or record them again.", n)}
 	}
 	return nil
 }

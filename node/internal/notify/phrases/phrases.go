@@ -65,7 +65,7 @@ func New(cfg Config) *Library {
 	l := &Library{cfg: cfg, log: cfg.Monitor.Log(), wake: make(chan struct{}, 1), readings: map[alerts.Hash]*reading{}}
 	l.words.Store(&map[Word]loadedWord{})
 	cfg.County.OnChange(l.DirectoryChanged) // rules and territory say which phrases are needed
-	cfg.Monitor.Warn(l.warnings)
+	cfg.Monitor.Trouble(l.troubles)
 	return l
 }
 

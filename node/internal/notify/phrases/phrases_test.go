@@ -203,14 +203,14 @@ func TestAMissingOrDamagedFileIsFetchedWithPatience(t *testing.T) {
 		time.Sleep(6 * time.Hour)
 		synctest.Wait()
 		s.is(fire, api.PhraseNotHere)
-		if s.asked < 10 || s.asked > 25 || len(s.warnings()) != 1 {
-			t.Errorf("asked %d times in six hours, and warns %q", s.asked, s.warnings())
+		if s.asked < 10 || s.asked > 25 || len(s.troubles()) != 1 {
+			t.Errorf("asked %d times in six hours, and warns %q", s.asked, s.troubles())
 		}
 		s.offer(what)
 		time.Sleep(refetch.Longest)
 		synctest.Wait()
 		s.says("once another station has it", "fire", "", what)
-		if w := s.warnings(); len(w) > 0 {
+		if w := s.troubles(); len(w) > 0 {
 			t.Errorf("still warns %q", w)
 		}
 

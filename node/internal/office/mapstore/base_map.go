@@ -15,6 +15,7 @@ import (
 	"hivemesh/cluster/retry"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/host/monitor"
 )
 
 const (
@@ -173,10 +174,11 @@ func (lib *Library) retryAfter(ctx context.Context, now alerts.MapVersion, err e
 	return lib.retryWait
 }
 
-// warnings says why the current map is missing.
-func (lib *Library) warnings() []alerts.Text {
+// troubles says why the current map is missing.
+func (lib *Library) troubles() []monitor.Trouble {
 	if text := lib.fault.Load(); text != nil {
-		return []alerts.Text{*text}
+		return []monitor.Trouble{monitor.Troublef("map_missing", "本站没有取到现行的底图，页面上的地图是旧的或空的。请确认派出所或中心在线；还不行就重新上传底图。原因：%s",
+			"This station lacks the current base map, so its pages show an old one or none. Check that a post or centre is online, or upload the map again. The cause: %s", *text)}
 	}
 	return nil
 }

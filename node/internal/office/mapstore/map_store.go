@@ -59,7 +59,7 @@ type Library struct {
 
 	damageReported atomic.Bool                       // another station received a damaged piece from here
 	lacking        atomic.Pointer[alerts.MapVersion] // the map that no reachable station could provide
-	fault          atomic.Pointer[alerts.Text]       // why the current map is missing, for warnings
+	fault          atomic.Pointer[alerts.Text]       // why the current map is missing
 
 	mu        sync.Mutex
 	fetching  alerts.Hash
@@ -81,7 +81,7 @@ func New(cfg Config) *Library {
 		peer: cfg.Peer, county: cfg.County, view: cfg.View, door: cfg.Door, log: cfg.Monitor.Log(), router: roads.NewRouter(),
 		wake: make(chan struct{}, 1), roadsWake: make(chan struct{}, 1), previews: map[alerts.PersonID]preview{},
 	}
-	cfg.Monitor.Warn(lib.warnings)
+	cfg.Monitor.Trouble(lib.troubles)
 	return lib
 }
 

@@ -133,6 +133,11 @@ function reportFacts(r: StationReport, troubles: StationHealth['troubles'], disp
   ];
 }
 
+/** A station's troubles. An older station lists further problems among its warnings, where a newer one repeats its troubles. */
+export function findingsOf({ troubles, warnings }: Pick<BoxStatus, 'troubles' | 'warnings'>): BoxStatus['warnings'] {
+  return [...troubles.map((t) => t.text), ...warnings.filter((w) => !troubles.some((t) => t.text.en === w.en))];
+}
+
 /** What a station says of itself when an admin looks into it, as labels and words. */
 export function boxFacts({ report, troubles, uptime }: BoxStatus): [Key, string][] {
   const facts: [Key, string][] = [

@@ -11,7 +11,7 @@
   import { chosen, say } from '../../../words/words.svelte';
   import BoxDevices from './BoxDevices.svelte';
   import OpenThere, { hasNews } from './OpenThere.svelte';
-  import { boxFacts } from '../health';
+  import { boxFacts, findingsOf } from '../health';
 
   // Looks into one station over the mesh: its status, log and devices, its debug bundle, and a restart.
   const { client, station, close }: { client: Client; station: StationHealth; close: () => void } = $props();
@@ -35,7 +35,7 @@
 
   const path = $derived(`/v1/stations/${encodeURIComponent(station.id)}`);
   const busy = $derived(requests > 0 || ending !== '');
-  const findings = $derived(status ? [...status.troubles.map((t) => t.text), ...status.warnings] : []);
+  const findings = $derived(status ? findingsOf(status) : []);
   const readStatus = (): Promise<BoxStatus> => client.search<BoxStatus>(`${path}/status`);
 
   async function attempt(work: () => Promise<void>): Promise<void> {

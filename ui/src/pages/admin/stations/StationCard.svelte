@@ -23,6 +23,7 @@
   }
   const { station: s, now, cutOff, disputed, nameOf, pair, lookInto, retire, configure, test }: Props = $props();
 
+  const condition = $derived(s.state === 'up' && s.troubles.length ? 'troubled' : s.state);
   const facts = $derived([...factsOf(s, now, nameOf, disputed), ...settingFacts(s)]);
   const caveat = $derived(caveatOf(s, now, cutOff));
 </script>
@@ -31,7 +32,7 @@
   <header>
     <h2>{s.name}</h2>
     <span class="quiet">{s.township}</span>
-    <span class="state {s.state}">{say(`health.state.${s.state}`)}</span>
+    <span class="state {condition}">{say(`health.state.${condition}`)}</span>
     {#if !hasBox(s) && !isTrusted(s.kind)}<button type="button" onclick={() => pair(s.id)}>{say('pair.this')}</button>{/if}
     {#if lookInto && s.state === 'up' && !s.older}<button type="button" onclick={() => lookInto(s)}>{say('maintenance.look')}</button>{/if}
     {#if configure}<button type="button" onclick={() => configure(s)}>{say('settings.open')}</button>{/if}
@@ -85,7 +86,8 @@
   .up {
     color: var(--fine);
   }
-  .silent {
+  .silent,
+  .troubled {
     color: var(--g2);
     font-weight: 700;
   }
