@@ -1,10 +1,11 @@
 # One station. `hive init` and `hive join` write this file; every key has a default but dir.
+# After a change, run hive config check, then hive reload. The log names the keys that need a restart.
 
 # Where the station keeps its identity, its pending set and its copy of the record.
 dir: ./county/xinzhuang
 
 # Pages and API. With demo: true it must be a loopback address. With a certificate the port accepts both TLS and plain
-# HTTP; other machines get by plain HTTP only what monitoring needs.
+# HTTP; other machines get by plain HTTP only what monitoring needs. By default 127.0.0.1:8080.
 http: 127.0.0.1:8081
 
 # How people open this station from other machines; /manual/https compares the ways. All of it is optional, and a
@@ -29,7 +30,7 @@ http: 127.0.0.1:8081
 # # to it. Empty: 127.0.0.1:8070; none: this station has no kiosk.
 # kiosk: 127.0.0.1:8070
 
-# The mesh port, TCP and UDP, which other stations dial.
+# The mesh port, TCP and UDP, which other stations dial. By default 0.0.0.0:9080.
 mesh: 127.0.0.1:9081
 
 # Where other stations dial this one, if that is not the machine's own address: the name or public address of a router
@@ -78,9 +79,20 @@ rules: ""
 #   # At a post or centre: its duty telephone, which its boxes text and call when an alarm reaches no post. It needs no modem
 #   # here. The county records it for good, so give no person's number. At a box: another number, for this box alone.
 #   duty_number: "0316 6620110"
-#   # A PBX or voice gateway that makes many calls at once; only at police posts and centres. /manual/station has all its keys.
-#   # Put this station's address on the gateway's allow list.
-#   sip: {gateway: 192.168.1.20, lines: 30, calls_per_day: 300, per_warning: 3000}
+#   # A PBX or voice gateway that makes many calls at once; only at police posts and centres. Put this station's address
+#   # on the gateway's allow list.
+#   sip:
+#     gateway: 192.168.1.20        # required; add the port unless it is 5060
+#     lines: 30                    # required: calls at once
+#     calls_per_day: 300
+#     per_warning: 3000
+#     number: "03166620119"        # the line's own, with its area code
+#     prefix: "9"                  # dialled before each number; by default nothing
+#     login: hive                  # the account, if the gateway wants one
+#     secret: /etc/hive/sip.secret # holds its password
+#     register: true               # whether to register at the gateway; by default false
+#     domain: pbx.example.org      # the account's SIP domain; by default the gateway's address
+#     listen: 192.168.1.5:5062     # this station's address for SIP; by default port 5060
 #   # Numbers that replace the register's; only at police posts and centres, readable by the station alone (0600).
 #   # List each person at one station only, with webhook (a name that the receiver knows), sms (a number) or both.
 #   #   people:

@@ -40,12 +40,11 @@ var wordBudgets = map[string]int{
 	"sheet-desk":     200,
 	"sheet-kiosk":    200,
 	"sheet-phone":    200,
-	"station":        1725,
 	"territory":      1250,
 	"upgrade":        1700,
 	"village":        1300,
 	"warnings":       1100,
-	"watching":       2513,
+	"watching":       1000,
 }
 
 // limitsPage is for looking up, and has a row for each limit of the code.

@@ -164,7 +164,6 @@ const mapFiles = `cp ` + stickDir + `/village.osm.pbf county.osm.pbf; cp ` + sti
 
 func (s seats) places() []act {
 	return []act{
-		s.centre.example("station", "hive stations export"),
 		s.centre.does("cp " + stickDir + "/utf8.zip villages.zip; cp " + stickDir + "/villages.geojson ."),
 		s.centre.example("territory", "hive territory check"),
 		s.centre.example("territory", "hive territory export"),
@@ -175,7 +174,7 @@ func (s seats) places() []act {
 
 func (s seats) upkeep() []act {
 	return []act{
-		s.centre.example("station", "systemctl reload"),
+		s.centre.example("watching", "systemctl reload"),
 		s.centre.example("https", "hive certs").prints("mesh"),
 		s.centre.example("https", "hive authority web"),
 		s.dispatcher.example("watching", "hive top").prints("lianhe-post"),

@@ -77,26 +77,24 @@ func loadExample(t *testing.T, first, text string) error {
 	return err
 }
 
-// TestTheManualNamesEveryKey of a station's config, and none that does not exist.
-func TestTheManualNamesEveryKey(t *testing.T) {
-	text, err := fs.ReadFile(ui.Manual(), "station.md")
+// TestTheShippedConfigNamesEveryKey of a station's config, and none that does not exist. The manual refers to it for them.
+func TestTheShippedConfigNamesEveryKey(t *testing.T) {
+	text, err := os.ReadFile("../../../../configs/station.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
 	named := map[string]bool{}
-	for _, row := range regexp.MustCompile("(?m)^\\| (`[^|]*) \\|").FindAllStringSubmatch(string(text), -1) {
-		for _, key := range regexp.MustCompile("`([a-z_]+)`").FindAllStringSubmatch(row[1], -1) {
-			named[key[1]] = true
-		}
+	for _, key := range regexp.MustCompile(`(?m)^(?:# )?([a-z_]+):`).FindAllStringSubmatch(string(text), -1) {
+		named[key[1]] = true
 	}
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[config.Station]()) {
 		key, _, _ := strings.Cut(field.Tag.Get("yaml"), ",")
 		if !named[key] {
-			t.Errorf("%s is not in the table of station.md", key)
+			t.Errorf("%s is not in configs/station.yaml", key)
 		}
 		delete(named, key)
 	}
 	for key := range named {
-		t.Errorf("station.md names %s, which no station knows", key)
+		t.Errorf("configs/station.yaml names %s, which no station knows", key)
 	}
 }
