@@ -29,6 +29,18 @@ func (m *mesh) onlyTrouble(at string) *alerts.Incident {
 	return view.Open()[0]
 }
 
+// withoutTroubles makes the county a demo, which needs no certificates, backups or duty telephone.
+func (p *pockets) withoutTroubles() {
+	p.t.Helper()
+	for _, s := range []string{post, caojiawu, xinzhuang} {
+		p.stop(s)
+		p.configure(s, func(c *Config) { c.Demo = true })
+		p.start(s)
+		p.eventually(time.Minute, "every station follows a leader", p.settled)
+	}
+	p.showsTroubles(post, 3*time.Minute)
+}
+
 // subscribeAdmin gives the admin a phone that gets pushes from the post.
 func (p *pockets) subscribeAdmin() *app {
 	p.topic = ntfy.NewTopic()
@@ -42,8 +54,12 @@ func (p *pockets) subscribeAdmin() *app {
 // A dead kiosk and a stopped record once reached nobody. Both reminders come here while nothing can be recorded.
 func TestADeadKioskAndAStoppedRecordReachTheAdminsPhone(t *testing.T) {
 	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		p.withoutTroubles()
 		admin := p.subscribeAdmin()
 		defer admin.stop()
+		p.start(zhangyong)
+		p.start(works)
+		time.Sleep(2 * time.Minute)
 		record, _ := p.nodes[post].peer.Status(home)
 		lost := slices.DeleteFunc(slices.Clone(record.Voters), func(s alerts.StationID) bool { return string(s) == post })
 		box := allStations[slices.IndexFunc(allStations, func(s string) bool { return s != post && !slices.Contains(lost, alerts.StationID(s)) })]
@@ -69,6 +85,7 @@ func TestADeadKioskAndAStoppedRecordReachTheAdminsPhone(t *testing.T) {
 
 func TestAFullDiskReachesTheAdminsLockedPhoneOnceThroughASplit(t *testing.T) {
 	inPockets(t, LinksMixed, Notifiers{}, func(p *pockets) {
+		p.withoutTroubles()
 		volunteer := p.subscribe(post)
 		defer volunteer.stop()
 		admin := p.subscribeAdmin()

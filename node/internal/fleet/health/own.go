@@ -170,6 +170,7 @@ func differenceInWords(ahead time.Duration) alerts.Text {
 // linkTroubles returns what keeps this station from the others and from the record. Being cut off explains all the rest.
 func (w *Watcher) linkTroubles() (out []monitor.Trouble) {
 	record, _ := w.cfg.Peer.Status(w.cfg.Peer.OwnCell())
+	_, diskErr := w.cfg.Peer.Disk()
 	network := w.cfg.Network()
 	w.mu.Lock()
 	cutOff, leaderless := w.cutOff, time.Since(w.leaderAt) > noLeaderAfter
@@ -183,6 +184,7 @@ func (w *Watcher) linkTroubles() (out []monitor.Trouble) {
 	case cutOff:
 		return []monitor.Trouble{monitor.Troublef(codeCutOff, "本站几乎连不上其他站点，多半是本站自己断网了。请先检查本站的网线、路由器和宽带，再去问各村。",
 			"This station reaches hardly any other, so its own uplink has probably failed. Check its cable, router and line before you call the villages.").With(network...)}
+	case diskErr != nil: // that is why its record stops, and is a trouble of its own
 	case record.Err != nil:
 		out = append(out, monitor.Troublef("record_stopped", "本站的县记录停住了，这里看不到新的处置和设置。报警照常。%s原因：%v",
 			"The county's record has stopped at this station, so it shows no new actions or settings. Alarms work. %s The cause: %v",

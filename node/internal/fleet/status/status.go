@@ -103,7 +103,6 @@ func New(cfg Config) *Reporter {
 	return r
 }
 
-
 // unguarded matches the codes of troubles that would tell an attacker where a place is deaf, unwatched or without a backup.
 var unguarded = regexp.MustCompile(`^(kiosk_(down|mute)|no_duty|access_log|syslog|backup|restore|upgrade)`)
 
