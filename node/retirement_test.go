@@ -136,8 +136,22 @@ func TestTheGuardTellsEveryAlarmAlikeAndHoldsUpNoExpulsion(t *testing.T) {
 			return fmt.Sprint(box.Open)
 		}
 		m.raise(xinzhuang, scene("dispute", "xinzhuang", "no-alarm"))
+		afar := func(id string) map[string]any {
+			return map[string]any{"category": "fire", "id": id, "place": map[string]any{"lon": 116.75, "lat": 39.15}}
+		}
+		into, _, _ := m.raise(post, afar("first"))
 		if got := open(); got != "[]" {
-			m.t.Errorf("without an alarm: %s", got)
+			m.t.Errorf("without an alarm nearby: %s", got)
+		}
+		merged, _, _ := m.raise(xinzhuang, afar("second"))
+		open()
+		m.does(post, "disp-li", merged, map[string]any{"kind": "merged", "into": into})
+		if open() == "[]" {
+			m.t.Error("it forgets a report of this box that was merged into a distant alarm")
+		}
+		m.does(post, "disp-li", into, map[string]any{"kind": "resolved", "code": "unfounded", "words": "烧秸秆"})
+		if got := open(); got != "[]" {
+			m.t.Errorf("after the end: %s", got)
 		}
 		m.raise(xinzhuang, scene("domestic_violence", "xinzhuang", "sealed"))
 		sealed := open()
