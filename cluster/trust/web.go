@@ -14,7 +14,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -160,9 +159,14 @@ func (w *WebAuthority) NamesOf(s alerts.StationID, replaced []alerts.StationID) 
 	return append(names, w.NameOf(s))
 }
 
-// Sign signs a station's certificate for the names of NamesOf and for the key of the request (PKCS #10, DER). It ignores
-// everything else in the request.
-func (w *WebAuthority) Sign(s alerts.StationID, request []byte, now time.Time, replaced ...alerts.StationID) ([]byte, error) {
+// Sign is SignSuccessor for a station that has replaced none.
+func (w *WebAuthority) Sign(s alerts.StationID, request []byte, now time.Time) ([]byte, error) {
+	return w.SignSuccessor(s, nil, request, now)
+}
+
+// SignSuccessor signs a station's certificate for the names of NamesOf and for the key of the request (PKCS #10, DER).
+// It ignores everything else in the request.
+func (w *WebAuthority) SignSuccessor(s alerts.StationID, replaced []alerts.StationID, request []byte, now time.Time) ([]byte, error) {
 	r, err := x509.ParseCertificateRequest(request)
 	if err == nil {
 		err = r.CheckSignature()
@@ -181,11 +185,11 @@ func (w *WebAuthority) Sign(s alerts.StationID, request []byte, now time.Time, r
 	return x509.CreateCertificate(rand.Reader, t, w.Root, r.PublicKey, w.key)
 }
 
-// IsCurrent reports whether a station's certificate needs no renewal: it is of this authority, for the station's names,
+// IsCurrent reports whether a station's certificate needs no renewal: it is of this authority, for the station's name,
 // and has a third of its lifetime left.
-func (w *WebAuthority) IsCurrent(s alerts.StationID, der []byte, now time.Time, replaced ...alerts.StationID) bool {
+func (w *WebAuthority) IsCurrent(s alerts.StationID, der []byte, now time.Time) bool {
 	c, err := x509.ParseCertificate(der)
-	return err == nil && c.CheckSignatureFrom(w.Root) == nil && slices.Equal(c.DNSNames, w.NamesOf(s, replaced)) &&
+	return err == nil && c.CheckSignatureFrom(w.Root) == nil && c.VerifyHostname(w.NameOf(s)) == nil &&
 		c.NotAfter.Sub(now) > c.NotAfter.Sub(c.NotBefore)/3
 }
 

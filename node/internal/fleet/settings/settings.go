@@ -16,7 +16,8 @@ import (
 	"go.uber.org/zap"
 
 	"hivemesh/alerts"
-	"hivemesh/cluster"
+	"hivemesh/cluster/gossip"
+	"hivemesh/cluster/record"
 	"hivemesh/cluster/trust"
 	"hivemesh/node/internal/county"
 	"hivemesh/node/internal/host/config"
@@ -29,11 +30,25 @@ import (
 // announceAgain is the pause before a station that could not record what its file says tries again.
 const announceAgain = 5 * time.Second
 
+// Peer is what this package needs of the cluster.
+type Peer interface {
+	meshcall.Peer
+	Now() time.Time
+	Directory() *alerts.Directory
+	Members() []gossip.Member
+	IsRevoked(alerts.StationID) bool
+	HomeCell() alerts.CellID
+	Cells() []alerts.CellID
+	CellOf(alerts.StationID) alerts.CellID
+	Status(alerts.CellID) (s record.Status, pending int)
+	Candidate(alerts.StationID) record.Candidate
+}
+
 // Config is what a Follower is made of.
 type Config struct {
 	Self    trust.Who
 	File    config.Station
-	Peer    *cluster.Peer
+	Peer    Peer
 	Keyring *trust.Keyring
 	County  *county.County
 	Door    *submit.Door

@@ -99,13 +99,13 @@ func (st *Store) issueCertificate(s alerts.StationID, ask trust.WebCertRequest) 
 	case err == nil:
 		reply.Chain = pair.Certificate
 		reply.Key, err = x509.MarshalPKCS8PrivateKey(pair.PrivateKey)
-	case web != nil && web.IsCurrent(s, ask.Leaf, st.peer.Now(), replaced...):
+	case web != nil && web.IsCurrent(s, ask.Leaf, st.peer.Now()) && hasNames(ask.Leaf, web.NamesOf(s, replaced)):
 		return reply
 	case web != nil:
 		var leaf []byte
 		var now time.Time
 		if now, err = st.IssueDate(); err == nil {
-			leaf, err = web.Sign(s, ask.Request, now, replaced...)
+			leaf, err = web.SignSuccessor(s, replaced, ask.Request, now)
 		}
 		reply.Chain = [][]byte{leaf, web.Root.Raw} // with the root, so that people can inspect it
 	}

@@ -1,6 +1,7 @@
 package certs
 
 import (
+	"crypto/x509"
 	"slices"
 
 	"hivemesh/alerts"
@@ -37,4 +38,10 @@ func (st *Store) HostNames(newcomer trust.Who, replaces alerts.StationID) []stri
 		return nil
 	}
 	return web.NamesOf(newcomer.Station, st.replacedBy(newcomer, replaces))
+}
+
+// hasNames reports whether a certificate is for these names and no others.
+func hasNames(der []byte, names []string) bool {
+	c, err := x509.ParseCertificate(der)
+	return err == nil && slices.Equal(c.DNSNames, names)
 }
