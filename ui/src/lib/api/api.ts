@@ -74,6 +74,7 @@ export type { Bulletin, BulletinItem, ShownProposal as Proposal } from './api.ge
 export type { ShownLandmark as NearbyLandmark, ShownNearby as Nearby } from './api.gen';
 export type { CoveredGround, WalkedReceipt } from './api.gen';
 export type { CountyHealth, ModemTest, StationHealth, StationReport } from './api.gen';
+export type { BrokerLogin, CellVotes, SettingsForm, StationSettings } from './api.gen';
 export type { BoxLog, BoxRestart, BoxStatus, SetBoxDevices } from './api.gen';
 export type { ListChoices, ListHeader, ListPreview, ListProgress, ListQuestion, ListRow, ListWord } from './api.gen';
 export type { NotJoinedPerson, NotJoinedResponse, NotJoinedVillage, SlipsResponse, VoidSlipsResponse } from './api.gen';

@@ -45,7 +45,7 @@
 
 <Dialog title={say('settings.title', { name: station.name })} {close}>
   {#if form}
-    {@const { settings, usual } = form}
+    {const { settings, usual } = $derived(form)}
     <form onsubmit={(e) => save(e, { settings, usual })} aria-busy={busy}>
       {#if isTrusted(station.kind)}
         <label>{say('settings.duty_number')}<input type="tel" class="figures" autocomplete="off" maxlength="40" disabled={written('duty_number')} bind:value={settings.duty_number} /></label>
