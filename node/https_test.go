@@ -139,7 +139,7 @@ func TestAKiosksPortThatIsTaken(t *testing.T) {
 	}
 	defer other.Close()
 	n := realStation(t, func(c *Config) { c.Kiosk = other.Addr().String() })
-	if status, body := fetch(t, http.DefaultClient, n.certs.LocalURL()+"/v1/mesh"); status != http.StatusOK || !strings.Contains(body, "kiosk: its address does not open") {
+	if status, body := fetch(t, http.DefaultClient, n.certs.LocalURL()+"/v1/mesh"); status != http.StatusOK || !strings.Contains(body, "The kiosk's address does not open") {
 		t.Errorf("%d %s", status, body)
 	}
 }
