@@ -3249,7 +3249,7 @@ export interface BoxStatus {
    */
   uptime: number;
   /**
-   * why it is not ready, and those warnings of hive status that name no person
+   * the texts of its troubles; an older station lists further problems here
    */
   warnings: Text[];
 }
@@ -6673,7 +6673,7 @@ export interface MeshInfo {
   troubles?: Trouble[];
   version: string;
   /**
-   * problems that need attention although the station works
+   * the troubles in English, with details that stay at this station
    */
   warnings?: string[];
   web: MeshWeb;
