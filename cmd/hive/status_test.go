@@ -1,6 +1,7 @@
 package main
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -8,6 +9,9 @@ import (
 	"hivemesh/alerts"
 	"hivemesh/node/api"
 )
+
+// chineseOfTrouble is in the JSON whatever the language: a trouble always has both.
+var chineseOfTrouble = regexp.MustCompile(`"text": \{\s*"zh": ".*`)
 
 func TestStatusSpeaksChinese(t *testing.T) {
 	ownCounty(t)
@@ -26,7 +30,8 @@ func TestStatusSpeaksChinese(t *testing.T) {
 			t.Errorf("%q is missing in\n%s", want, out)
 		}
 	}
-	if out, _ := hive(t, "status", "--json"); !strings.Contains(out, "fewer than three voters") || !strings.Contains(out, `"role": "leader"`) || strings.Contains(out, "不足三个") {
+	out, _ = hive(t, "status", "--json")
+	if !strings.Contains(out, "fewer than three voters") || !strings.Contains(out, `"role": "leader"`) || strings.Contains(chineseOfTrouble.ReplaceAllString(out, ""), "不足三个") {
 		t.Errorf("the JSON is translated:\n%s", out)
 	}
 }
