@@ -286,8 +286,8 @@ func (s seats) trialCounty() []act {
 		s.trial.example(page, "hive matters"),
 		s.trial.example("boxes", "box/station.yaml").staysAfter(""),
 		s.trial.awaits("curl -fsS http://127.0.0.1:8072/pairing.json | grep -E '\"code\": ?\"[0-9]'"),
-		s.trial.example("cells", "hive cells").prints("home cell"),
+		s.trial.example("networks", "hive cells").prints("home cell"),
 		s.trial.does(twoTownships), ready(8083), ready(8084),
-		s.trial.example("cells", "hive cells form").prints("merged into lianhe"),
+		s.trial.example("networks", "hive cells form").prints("merged into lianhe"),
 	}
 }
