@@ -22,7 +22,7 @@ var wordBudgets = map[string]int{
 	"glossary":       1013,
 	"history":        700,
 	"https":          1300,
-	"index":          740,
+	"index":          660,
 	"inputs":         2592,
 	"kiosk":          1500,
 	"live":           1214,
