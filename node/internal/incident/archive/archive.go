@@ -83,7 +83,9 @@ func New(cfg Config) *Archive {
 
 // Start keeps the index current until Close. texts finds what people wrote.
 func (a *Archive) Start(texts func(alerts.IncidentID, alerts.Hash) *alerts.Attachment) {
-	a.texts = texts
+	a.mu.Lock()
+	a.texts, a.tables.Texts = texts, texts // the sweep of texts may have had the tables made already
+	a.mu.Unlock()
 	if a.Indexed() {
 		go a.index.Run()
 	}
