@@ -19,7 +19,7 @@ func TestStatusSpeaksChinese(t *testing.T) {
 	var out string
 	until(t, 20*time.Second, "the station warns of its voters", func() bool {
 		out, _ = hive(t, "status")
-		return strings.Contains(out, "可靠的投票站点不足三个：联合派出所再停一个，记录就可能中断。")
+		return strings.Contains(out, "可靠的投票站点不足三个：再停一个，记录就可能中断。")
 	})
 	_, body, _ := strings.Cut(out, "\n") // the first line has the build's version
 	if words := english.FindString(typed.ReplaceAllString(body, "")); words != "" {

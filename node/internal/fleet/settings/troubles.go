@@ -45,7 +45,6 @@ func (f *Follower) lacksDutyNumber() bool {
 }
 
 func (f *Follower) fewVoters(c api.CellVotes) alerts.Text {
-	up := slices.DeleteFunc(slices.Clone(c.Voters), func(s alerts.StationID) bool { return !f.cfg.County.Alive(s) })
 	remedy := alerts.Textf("请在“站点”页点“指定”，再选 %d 台常年开机的设备。", "On the stations page, press Name a box, and choose %d more among those that stay on.", c.Lacks)
 	switch {
 	case !f.cfg.County.Understands(alerts.FormatSettings):
@@ -54,7 +53,7 @@ func (f *Follower) fewVoters(c api.CellVotes) alerts.Text {
 		remedy = alerts.Textf("请再装好或接通 %d 个站点；是村里的设备，就在“站点”页点“指定”。",
 			"Set up or reconnect %d more stations, and name the boxes among them on the stations page.", c.Lacks-len(c.Boxes))
 	}
-	return alerts.Textf("可靠的投票站点不足三个：%s再停一个，记录就可能中断。那时报警照常响，但人员和规则改不了，各项决定都显示“待入记录”。%s",
-		"There are fewer than three voters to rely on: if one of %s stops, the record may stop. Alarms would still ring, but people and rules could not be changed, and decisions would stay provisional. %s",
-		namesOf(up, f.cfg.County.Listed()), remedy)
+	return alerts.Textf("可靠的投票站点不足三个：再停一个，记录就可能中断。那时报警照常响，但人员和规则改不了，各项决定都显示“待入记录”。%s",
+		"There are fewer than three voters to rely on: if one stops, the record may stop. Alarms would still ring, but people and rules could not be changed, and decisions would stay provisional. %s",
+		remedy)
 }

@@ -9,7 +9,7 @@ export const enSettings: Record<keyof typeof zhSettings, string> = {
   'settings.written': 'Its own file decides',
   'settings.written.hint': 'This stands in its own station.yaml, which wins.',
   'settings.duty_number': 'Duty telephone',
-  'settings.duty_number.hint': 'A box that is cut off texts and calls this number; a landline is only called. It is recorded for good and every box has it, so do not give a person’s mobile.',
+  'settings.duty_number.hint': 'A box that is cut off texts and calls this number. Prefer a duty mobile: a landline gets no text, and only a silent call from a modem that cannot speak. It is recorded for good and every box has it, so do not give a person’s mobile.',
   'settings.duty.none': 'not set',
   'settings.duty.set': 'set',
   'settings.duty.of': 'that of {name}',

@@ -8,7 +8,7 @@ export const zhSettings = {
   'settings.written': '以本机文件为准',
   'settings.written.hint': '这一项写在它自己的 station.yaml 里，以那里为准。',
   'settings.duty_number': '值班电话',
-  'settings.duty_number.hint': '村里的设备断网时，会给这个号码发短信、打电话；座机只打电话。号码会永久记入县记录，每台设备上都有，所以不要填个人手机。',
+  'settings.duty_number.hint': '村里的设备断网时，会给这个号码发短信、打电话。最好填值班手机：座机收不到短信，模块不能播报时只响铃、没有声音。号码会永久记入县记录，每台设备上都有，所以不要填个人手机。',
   'settings.duty.none': '还没有填',
   'settings.duty.set': '已填',
   'settings.duty.of': '用{name}的',

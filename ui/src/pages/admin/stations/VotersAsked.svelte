@@ -22,7 +22,10 @@
   const relayed = (s: StationHealth): boolean => s.reach === 'relayed';
   const boxesOf = (c: CellVotes): StationHealth[] => among(c.boxes).sort((a, b) => Number(relayed(a)) - Number(relayed(b)) || byPinyin(a.name, b.name));
   const labelOf = (s: StationHealth): string => [s.township, relayed(s) ? say('vote.relayed', { name: s.name }) : s.name].join(' ').trim();
-  const votersOf = (c: CellVotes): string => among(c.voters).map((s) => s.name).sort(byPinyin).join(say('roll.and'));
+  const votersOf = (c: CellVotes): string => {
+    const staying = among(c.voters).filter((s) => s.vote === 'voting' && s.state === 'up');
+    return (staying.length ? staying : among(c.voters)).map((s) => s.name).sort(byPinyin).join(say('roll.and'));
+  };
 
   async function name(): Promise<void> {
     if (busy) return;
