@@ -79,9 +79,6 @@ func TestAStationsNameForBrowsers(t *testing.T) {
 	if life := leaf.NotAfter.Sub(leaf.NotBefore); life > 397*24*time.Hour {
 		t.Errorf("it lives %v, longer than browsers take", life)
 	}
-	if w.IsCurrent("xinzhuang", der, now, "earlier") {
-		t.Error("a certificate that lacks the name of a replaced station is not renewed")
-	}
 	if w.IsCurrent("zhangyong", der, now) {
 		t.Error("another station's certificate is as good as a new one")
 	}

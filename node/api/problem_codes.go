@@ -81,6 +81,10 @@ var codesInChinese = map[string]string{
 	"used_otp":      "这个动态码已经用过。请等手机显示下一个，最多半分钟",
 	"wrong_otp":     "动态码不对。请输入手机上现在显示的 6 位数字，并看看手机的时间准不准",
 
+	// Settings of a station.
+	"no_station":      "没有这个站点。请刷新“站点”页",
+	"login_not_saved": "其他设置已保存，但用户名和密码没能存到这台设备上。请等它在线时再保存一次",
+
 	// Looking into a box.
 	"box_no_answer": "这台设备没有应答：可能断电、断网，或者网络太慢。请稍后再试，或请村里检查电源和网线",
 	"box_refuses":   "这台设备没有执行。请刷新后再试",

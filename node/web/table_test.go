@@ -312,6 +312,9 @@ func routeTable() map[string]routeRow {
 		"POST /v1/stations/{station}/restart": same(`{"run":"a"}`, admins),
 		"POST /v1/stations/{station}/devices": same(`{"modem":"auto"}`, admins),
 
+		"GET /v1/stations/{station}/settings":  same("", admins),
+		"POST /v1/stations/{station}/settings": same(`{"settings":{}}`, admins),
+
 		"GET /v1/roster":                same("", inOffice),
 		"GET /v1/roster/mine":           same("", signed),
 		"POST /v1/roster":               same(planned, atDesk+" admin"),
