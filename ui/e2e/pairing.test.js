@@ -91,7 +91,7 @@ async function lookInto(admin) {
 async function configure(admin) {
   const dialog = admin.getByRole('dialog');
   const click = (name) => dialog.getByRole('button', { name, exact: true }).click();
-  const [post, card] = ['韩村派出所', '辛屯'].map((name) => admin.getByRole('article', { name }));
+  const [post, card] = ['韩村镇派出所', '辛屯'].map((name) => admin.getByRole('article', { name }));
   await post.getByText('还没有填值班电话').waitFor();
   await post.getByRole('button', { name: '设置' }).click();
   await dialog.getByLabel('值班电话').fill('1390000011');
@@ -99,7 +99,7 @@ async function configure(admin) {
   await dialog.getByRole('alert').getByText('手机号应为 11 位').waitFor();
   await dialog.getByLabel('值班电话').fill('0316-6620110');
   await click('保存');
-  await card.getByText('用韩村派出所的').waitFor();
+  await card.getByText('用韩村镇派出所的').waitFor();
 
   await admin.getByRole('button', { name: '指定', exact: true }).click();
   await dialog.getByText('3.5 GB').waitFor();
