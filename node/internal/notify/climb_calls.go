@@ -29,7 +29,7 @@ func (c *climb) chooseCall(s summoned, age time.Duration, whyNot string, byModem
 	leftToOthers := !c.Lists(id) && (c.others.otherLine || c.others.listed[id])
 	switch {
 	case leftToOthers:
-	case c.others.hasLine && !l.lineFailed():
+	case c.others.hasLine && !l.awaitsRedial():
 		// The line does not wait for each text: a modem needs minutes for twenty.
 		c.call(s, byLine, whyNot, age >= textAfter+callAfter || c.getsNoText(s))
 	case byModem:
@@ -62,7 +62,7 @@ func (c *climb) call(s summoned, way, whyNot string, due bool) {
 
 // callInPlaceOfText has the line call somebody for whom an orange alarm had no text left, as one of its further people.
 func (c *climb) callInPlaceOfText(s summoned) {
-	mine := c.others.hasLine && !c.others.otherLine && !c.ladders[ladderKey{c.alarm.ID, s.who.Person}].lineFailed()
+	mine := c.others.hasLine && !c.others.otherLine && !c.ladders[ladderKey{c.alarm.ID, s.who.Person}].awaitsRedial()
 	if mine && urgent(c.alarm.Incident) && !c.sentElsewhere(c.alarm.Incident, s, api.ByWebhook) {
 		c.try(s, byLine, "", 0)
 	}

@@ -88,7 +88,7 @@ func (st *step) closed(w *way, out outcome) {
 
 // lineSaysEnd reports whether the line can tell of an end now, and its recorded phrases would not mislead.
 func (n *Notifier) lineSaysEnd(e end) bool {
-	if n.line == nil || e.lineFailed() {
+	if n.line == nil || e.awaitsRedial() {
 		return false
 	}
 	words := n.wordsFor(e.incident, e.ladder, e.ending)

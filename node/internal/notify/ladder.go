@@ -52,7 +52,8 @@ type step struct {
 
 	wave       int // of that summons
 	everSent   bool
-	redialAt   time.Time // see lineFailed
+	redialAt   time.Time // see awaitsRedial
+	redials    int       // of a duty landline
 	pickedUpIn int       // the latest wave in which he picked up
 	endsMissed int       // closing calls that he has not heard out
 	endAgainAt time.Time
@@ -187,6 +188,8 @@ func (n *Notifier) summonedLocked(w *way, l *ladder, s alerts.Summons, out outco
 		st.Summons = ""
 	case w.name == byLine && out.failed != nil:
 		st.Summons, st.redialAt = "", time.Now().Add(redialAfter)
+	case l.Person == dutyNumber && out.state == sipline.NoAnswer && out.failed == nil && n.dutyIsLandline() && st.redials < maxDutyRedials:
+		st.Summons, st.redialAt, st.redials = "", time.Now().Add(dutyRedialAfter), st.redials+1
 	case !out.again():
 		st.Sent, st.everSent, st.At = true, true, time.Now()
 	}

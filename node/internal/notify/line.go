@@ -47,7 +47,7 @@ func (n *Notifier) lineCallsForLocked(i *alerts.Incident) bool {
 	return n.servesCellOf(i) && n.lineSays(phrases.Call{Drill: i.Raised.Drill, Then: phrases.Keys}) && n.withinBudgetLocked(byLine, true)
 }
 
-// lineFailed reports whether a ladder's call by the line has just failed. l may be nil.
-func (l *ladder) lineFailed() bool {
+// awaitsRedial reports whether a ladder's call has just failed, and is not tried the same way yet. l may be nil.
+func (l *ladder) awaitsRedial() bool {
 	return l != nil && l.Steps[api.ByCall] != nil && time.Now().Before(l.Steps[api.ByCall].redialAt)
 }

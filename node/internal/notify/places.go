@@ -17,6 +17,14 @@ const (
 	groups     alerts.PersonID = "kiosk:/groups"
 )
 
+// A duty landline gets no text, so it is rung again if it is busy or nobody picks up. The pause leaves the modem to the village's people.
+const (
+	maxDutyRedials  = 4
+	dutyRedialAfter = time.Minute
+)
+
+func (n *Notifier) dutyIsLandline() bool { return bell.IsLandline(n.numberOf(dutyNumber)) }
+
 func isPlace(id alerts.PersonID) bool {
 	return strings.HasPrefix(string(id), string(api.KioskPerson("")))
 }
@@ -97,10 +105,10 @@ func (n *Notifier) tellDutyNumberLocked(a *alarm, now time.Time) {
 	}
 	notice := n.bell.NoticeOf(a.Incident)
 	text, first := notice.Mark+all[0].Name+"联系不上派出所，调度台可能看不到："+notice.What+"。请派人处置。", a.Waves[0].Number
-	if !bell.IsLandline(n.numberOf(dutyNumber)) {
+	if !n.dutyIsLandline() {
 		n.tellLocked(n.way(api.BySMS), a, dutyNumber, first, textAfter/2, now, text)
 	}
-	if urgent(a.Incident) || bell.IsLandline(n.numberOf(dutyNumber)) {
+	if (urgent(a.Incident) || n.dutyIsLandline()) && !n.ladders[ladderKey{a.ID, dutyNumber}].awaitsRedial() {
 		n.tellLocked(n.way(api.ByCall), a, dutyNumber, first, textAfter/2, now, spoken.Replace(text))
 	}
 }

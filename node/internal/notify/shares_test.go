@@ -17,6 +17,7 @@ import (
 	"hivemesh/node/internal/harness/roomtest"
 	"hivemesh/node/internal/notify/sipline"
 	"hivemesh/node/notifiers"
+	"hivemesh/node/notifiers/modem/modemsim"
 )
 
 const unconfirmedFire = fire + "。待核实。"
@@ -324,6 +325,40 @@ func TestTheDutyNumberHasSharesButNoBudget(t *testing.T) {
 		p.Raise(alerts.Raised{Category: "emergency"})
 		if p.wait(time.Minute); len(p.phone(dutyNumber).Inbox()) != 6+1 {
 			t.Errorf("the duty number got %v", p.phone(dutyNumber).Inbox())
+		}
+	})
+}
+
+func TestADutyLandlineIsRungUntilSomebodyPicksUp(t *testing.T) {
+	cutOff := func(t *testing.T) (*post, *modemsim.Phone) {
+		p := newPost(t, roomtest.Box)
+		p.settings.DutyNumber = "03166620110"
+		for k := range p.Stations {
+			p.Stations[k].Alive = p.Stations[k].Station == roomtest.Box
+		}
+		p.restart()
+		p.Raise(alerts.Raised{Category: "fire"})
+		return p, p.phone(dutyNumber)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		p, duty := cutOff(t)
+		if p.wait(notifyWithin); duty.Calls() != 1+maxDutyRedials {
+			t.Errorf("nobody picks up, and it is rung %d times", duty.Calls())
+		}
+	})
+	synctest.Test(t, func(t *testing.T) {
+		p, duty := cutOff(t)
+		for begin := time.Now(); duty.Calls() < 2 && time.Since(begin) < notifyWithin; {
+			p.wait(time.Second)
+		}
+		duty.PickUp()
+		if p.wait(notifyWithin); duty.Calls() != 2 || !strings.Contains(fmt.Sprint(duty.Heard()), "联系不上派出所") || len(p.notifier.modemTroubles()) > 0 {
+			t.Errorf("%d calls said %v, and the box has %v", duty.Calls(), duty.Heard(), p.notifier.modemTroubles())
+		}
+		p.module.SetSpeech(false)
+		p.restart()
+		if p.wait(time.Minute); !strings.Contains(fmt.Sprint(p.notifier.modemTroubles()), "duty_hears_nothing") {
+			t.Errorf("with a modem that cannot speak the box has %v", p.notifier.modemTroubles())
 		}
 	})
 }

@@ -27,7 +27,13 @@ func (n *Notifier) faults(names ...string) (out []alerts.Text) {
 
 func (n *Notifier) modemTroubles() []monitor.Trouble {
 	err := n.modemTrouble()
-	if err == nil || errors.Is(err, modem.ErrStarting) {
+	switch {
+	case err == nil && n.modem != nil && !n.bell.Self.Kind.Trusted() && n.dutyIsLandline() && !n.tester.Speaks():
+		return []monitor.Trouble{monitor.Troublef("duty_hears_nothing",
+			"断网时派出所听不到这里的报警：值班电话是座机，收不到短信，而本站的短信模块不能播报。请在派出所的“设置”里改填值班手机，或换一个能播报的模块。",
+			"When this box is cut off, the post hears nothing of its alarms: the duty telephone is a landline, which gets no text, and this modem cannot speak. "+
+				"Give a duty mobile in the post's Settings, or fit a modem that speaks.")}
+	case err == nil || errors.Is(err, modem.ErrStarting):
 		return nil
 	}
 	return []monitor.Trouble{monitor.Troublef("modem_fails", "短信模块有故障，本站的短信和电话可能不通：%v。",

@@ -104,7 +104,7 @@ func New(cfg Config) *Reporter {
 }
 
 // unguarded matches the codes of troubles that would tell an attacker where a place is deaf, unwatched or without a backup.
-var unguarded = regexp.MustCompile(`^(kiosk_(down|mute)|no_duty|access_log|syslog|backup|restore|upgrade)`)
+var unguarded = regexp.MustCompile(`^(kiosk_(down|mute)|no_duty|duty_|access_log|syslog|backup|restore|upgrade)`)
 
 // Warnings returns the troubles for /readyz, which anybody may read.
 func (r *Reporter) Warnings() (out []string) {
