@@ -70,8 +70,8 @@ func ReplaceOn(ctx context.Context, nw trust.Network, dir string, s alerts.Stati
 		return Notified{}, err
 	}
 	if slices.Contains(answering.Stations, s) {
-		return Notified{}, alerts.Mistakef("%s 还有应答，说明它没有坏。要撤掉它，请在 /admin 的“站点”页重置它，或在那里运行 hive leave；如果是被盗，请运行 hive expel %s",
-			"%s still answers, so it is alive. To remove it, reset it under Stations in /admin, or run hive leave there; if it was stolen, run hive expel %s", s, s)
+		return Notified{}, alerts.Mistakef("%s 还有应答，说明它没有坏。要撤掉它，村里的设备请在 /admin 的“站点”页重置，派出所和中心请在它的主机上运行 hive leave；如果是被盗，请运行 hive expel %s",
+			"%s still answers, so it is alive. To remove it, reset a box under Stations in /admin, or run hive leave there; if it was stolen, run hive expel %s", s, s)
 	}
 	notice, err := a.Revoke(s, trust.Replaced)
 	if err != nil {

@@ -123,6 +123,10 @@ func TestSettingsAreCheckedAndWaitForOlderStations(t *testing.T) {
 			saves("admin-yu", xinzhuang, map[string]any{key: value}, http.StatusUnprocessableEntity, "invalid")
 		}
 		saves("admin-yu", zhangyong, map[string]any{"sms_per_day": 50, "voter": true}, http.StatusAccepted, "recorded:true") // it has no box yet
+		status, out := m.call(post, "POST", "/v1/stations/zhangyong/settings", page.token(), map[string]any{"settings": map[string]any{"calls_per_day": 9}, "was": map[string]any{}})
+		if out["code"] != "stale" {
+			m.t.Errorf("from a dialog that was open meanwhile: %d %v", status, out)
+		}
 		page.reads("/v1/stations/zhangyong/settings", `"sms_per_day":50`)
 		page.reads("/v1/changes", "每天短信 未填 → 50", "指定参加投票")
 	})

@@ -95,7 +95,11 @@ func TestANamedBoxVotesAndASpareReplacesIt(t *testing.T) {
 			m.t.Errorf("the cards say %q, and the cell is %+v", got, cell())
 		}
 		m.stop(xinzhuang)
-		m.eventually(7*time.Minute, "the spare takes over", func() bool { return m.votersAre(post, post, caojiawu, zhangyong) })
+		time.Sleep(2 * time.Minute)
+		if c := cell(); c.Lacks > 0 || !c.Spare {
+			m.t.Errorf("while the spare waits for its turn: %+v", c)
+		}
+		m.eventually(5*time.Minute, "the spare takes over", func() bool { return m.votersAre(post, post, caojiawu, zhangyong) })
 
 		m.sets(zhangyong, alerts.StationSettings{Voter: new(false)})
 		m.sets(works, alerts.StationSettings{Voter: new(true)})

@@ -320,9 +320,9 @@ func printInputURLs(to console, in api.InputChanged) {
 	case reachesOthers(in.LANURL):
 		fmt.Fprintln(to.out, say("第一个地址只能在站点主机上使用，其他设备请用局域网地址。", "The first URL works only on the station's box itself. Give other devices the LAN URL."))
 	default:
-		fmt.Fprintln(to.out, say("这个地址只能在站点主机上使用。要让局域网里的设备连上，请在该站点的 station.yaml 里把 inputs.listen 设为主机的局域网地址（如 192.168.1.10:8071）并重启，再把 /in/ 前面的部分换成它。",
-			"This URL works only on the station's box itself. For devices on its network, set inputs.listen in that station's station.yaml\n"+
-				"to the box's LAN address, such as 192.168.1.10:8071, restart it, and put that address before /in/."))
+		fmt.Fprintln(to.out, say("这个地址只能在站点主机上使用。要让局域网里的设备连上，请在“站点”页点该站点的“设置”，把局域网端口（inputs.listen）设为主机的局域网地址（如 192.168.1.10:8071），再把 /in/ 前面的部分换成它。",
+			"This URL works only on the station's box itself. For devices on its network, set inputs.listen under Settings on the stations page\n"+
+				"to the box's LAN address, such as 192.168.1.10:8071, and put that address before /in/."))
 	}
 }
 

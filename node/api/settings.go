@@ -10,8 +10,9 @@ type SettingsForm struct {
 
 // SetSettings replaces all settings of a place.
 type SetSettings struct {
-	Settings alerts.StationSettings `json:"settings"`
-	Login    *BrokerLogin           `json:"login,omitempty" doc:"goes to the station alone, which must be in reach; absent: it keeps the one it has"`
+	Settings alerts.StationSettings  `json:"settings"`
+	Was      *alerts.StationSettings `json:"was,omitempty" doc:"as they were read; if somebody has changed them since, the problem is stale"`
+	Login    *BrokerLogin            `json:"login,omitempty" doc:"goes to the station alone, which must be in reach; absent: it keeps the one it has"`
 }
 
 // BrokerLogin is what a station's MQTT broker asks of it.
@@ -32,6 +33,6 @@ type CellVotes struct {
 	Cell   alerts.CellID      `json:"cell"`
 	Voters []alerts.StationID `json:"voters"`
 	Lacks  int                `json:"lacks" doc:"how many more must be up and allowed to vote, for three"`
-	Spare  bool               `json:"spare" doc:"one more is ready to replace a voter"`
+	Spare  bool               `json:"spare" doc:"one more is ready to replace a voter, or is about to"`
 	Boxes  []alerts.StationID `json:"boxes" doc:"those that are up and could be named"`
 }

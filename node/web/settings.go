@@ -9,7 +9,7 @@ import (
 )
 
 const settingsDoc = "Requires an admin, at a police post or centre. The settings belong to the place, and outlast its machine. " +
-	"Problems: `no_station`, `older_stations`, `login_not_saved`."
+	"Problems: `no_station`, `older_stations`, `stale`, `login_not_saved`."
 
 // stationSettings keeps what the county decides for each station.
 type stationSettings interface {

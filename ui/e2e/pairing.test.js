@@ -116,10 +116,18 @@ async function configure(admin) {
   await dialog.getByLabel('每天电话').fill('');
   await shot(admin, 'box-settings');
   assert.deepEqual(await violations(admin, allButColours), []);
-  await click('保存');
+  const [saved] = await Promise.all([admin.waitForRequest('**/v1/stations/*/settings'), click('保存')]);
   await card.getByText('备用').waitFor({ state: 'detached' });
   await card.getByRole('button', { name: '设置' }).click();
   assert.equal(await dialog.getByLabel('每天短信').inputValue(), '50');
+
+  // Another admin saves while this dialog is open.
+  const other = await admin.request.post(saved.url(), { headers: { authorization: saved.headers().authorization }, data: { settings: { sms_per_day: 60 } } });
+  assert.equal(other.status(), 202);
+  await dialog.getByLabel('每天电话').fill('5');
+  await click('保存');
+  await dialog.getByRole('alert').waitFor();
+  await until(async () => (await dialog.getByLabel('每天短信').inputValue()) === '60');
   await click('关闭');
 }
 

@@ -85,8 +85,8 @@ func (rc *Receiver) viewOf(t table, in alerts.InputSet, r *received) api.InputVi
 			v.Category, rules.Categories[instead].Name))
 	case v.Topic != "" && r != nil && !r.HasBroker:
 		v.Problem = &alerts.Text{
-			Zh: "这个站点还没有设置 MQTT 服务器。请在它的 station.yaml 里填写 inputs.broker，然后重启。",
-			En: "Its station has no MQTT broker. Set inputs.broker in its station.yaml, and restart it.",
+			Zh: "这个站点还没有设置 MQTT 服务器。请在“站点”页点它的“设置”，填上服务器。",
+			En: "Its station has no MQTT broker. Give one in its Settings, on the stations page.",
 		}
 	}
 	return v

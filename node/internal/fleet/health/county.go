@@ -69,8 +69,8 @@ func (w *Watcher) County() api.CountyHealth {
 		row.Retired = w.cfg.Peer.IsRevoked(s.ID)
 		if _, paired := w.cfg.KindOf(s.ID); paired && row.State == api.StationPlanned && !row.Retired {
 			row.Troubles = append(row.Troubles, shown(monitor.Troublef("never_came",
-				"设备已配对，但还没有连上来过，那里收不到报警。请让人检查它的电源和网络；还不行就按“更换或清退”，再重新配对。",
-				"A box was paired, but has never connected, so its place gets no alarms. Have its power and network checked; if that fails, press Replace or expel, and pair again.")))
+				"设备已配对，但本站还没有连上过它，那里可能收不到报警。请让人检查它的电源和网络；还不行就按“更换或清退”，再重新配对。",
+				"A box was paired, but this station has never reached it, so its place may get no alarms. Have its power and network checked; if that fails, press Replace or expel, and pair again.")))
 		}
 		out.Stations = append(out.Stations, row)
 	}

@@ -3,6 +3,7 @@ package settings
 import (
 	"context"
 	"net/http"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -58,9 +59,13 @@ func (f *Follower) Set(ctx context.Context, by alerts.Subject, at alerts.Station
 	if err != nil {
 		return api.Submitted{}, err
 	}
-	settings, err := cleaned(to.Settings, s.Kind, f.Of(s.ID).DutyNumber)
+	now := f.Of(s.ID)
+	settings, err := cleaned(to.Settings, s.Kind, now.DutyNumber)
 	if err != nil {
 		return api.Submitted{}, api.ProblemOf(http.StatusUnprocessableEntity, "invalid", err).At("body.settings")
+	}
+	if to.Was != nil && !reflect.DeepEqual(*to.Was, now) && !reflect.DeepEqual(settings, now) { // the latter: it is sent again
+		return api.Submitted{}, api.NewProblem(http.StatusConflict, "stale", "somebody has changed these settings meanwhile", "read them again")
 	}
 	made, err := f.cfg.Door.Govern(ctx, by, uuid.NewString(), &alerts.SettingsSet{Place: f.cfg.County.FirstInPlaceOf(s.ID), Settings: settings})
 	if err == nil {

@@ -26,6 +26,7 @@ func (f *Follower) votes() votes {
 			out.cells = append(out.cells, api.CellVotes{Cell: cell, Voters: status.Voters, Lacks: quorumVoters, Boxes: []alerts.StationID{}})
 		}
 	}
+	waiting := map[alerts.CellID]int{}
 	for _, m := range peer.Members() {
 		if peer.IsRevoked(m.Station) {
 			continue
@@ -47,6 +48,7 @@ func (f *Follower) votes() votes {
 			case c.Cell != own || !m.Alive:
 			case is.Eligible:
 				c.Lacks--
+				waiting[own]++
 			case m.Voter != gossip.VoterNever:
 				c.Boxes = append(c.Boxes, m.Station)
 			}
@@ -54,7 +56,7 @@ func (f *Follower) votes() votes {
 	}
 	for k := range out.cells {
 		c := &out.cells[k]
-		c.Lacks, c.Spare = max(c.Lacks, 0), c.Lacks < 0
+		c.Lacks, c.Spare = max(c.Lacks, 0), c.Lacks <= 0 && len(c.Voters)+waiting[c.Cell] > quorumVoters
 	}
 	return out
 }

@@ -3713,7 +3713,7 @@ export interface CellVotes {
    */
   lacks: number;
   /**
-   * one more is ready to replace a voter
+   * one more is ready to replace a voter, or is about to
    */
   spare: boolean;
   voters: string[];
@@ -8230,6 +8230,7 @@ export interface SetMapResponse {
 export interface SetSettings {
   login?: BrokerLogin;
   settings: StationSettings;
+  was?: StationSettings;
 }
 export interface StationSettings {
   /**

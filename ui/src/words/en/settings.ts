@@ -14,7 +14,7 @@ export const enSettings: Record<keyof typeof zhSettings, string> = {
   'settings.duty.set': 'set',
   'settings.duty.of': 'that of {name}',
   'settings.budgets': 'Budgets for texts and calls',
-  'settings.budgets.hint': 'An empty field has the grey figure. The operator’s two are the texts that it allows one card; it may suspend a card that sends more.',
+  'settings.budgets.hint': 'An empty field has the grey figure; with 0, this station rings nobody that way. The operator’s two are the texts that it allows one card; it may suspend a card that sends more.',
   'settings.sms_per_day': 'Texts a day',
   'settings.calls_per_day': 'Calls a day',
   'settings.per_warning': 'For each warning',

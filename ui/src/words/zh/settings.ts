@@ -13,7 +13,7 @@ export const zhSettings = {
   'settings.duty.set': '已填',
   'settings.duty.of': '用{name}的',
   'settings.budgets': '短信和电话的限额',
-  'settings.budgets.hint': '不填就用灰色的数。运营商的两项是一张卡最多能发的短信条数，超过了可能被停机。',
+  'settings.budgets.hint': '不填就用灰色的数；填 0，这个站点就不再这样叫人。运营商的两项是一张卡最多能发的短信条数，超过了可能被停机。',
   'settings.sms_per_day': '每天短信',
   'settings.calls_per_day': '每天电话',
   'settings.per_warning': '每次预警',

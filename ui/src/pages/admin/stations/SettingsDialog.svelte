@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { SettingsForm, StationHealth } from '../../../lib/api/api';
-  import type { Client } from '../../../lib/api/client';
+  import type { SettingsForm, StationHealth, StationSettings } from '../../../lib/api/api';
+  import { type Client, Problem } from '../../../lib/api/client';
   import { isTrusted } from '../../../lib/session/stationdirectory';
   import Dialog from '../../../parts/Dialog.svelte';
   import { reasonOf } from '../../../words/reason';
@@ -13,6 +13,8 @@
   const { client, station, close }: { client: Client; station: StationHealth; close: () => void } = $props();
 
   let form = $state<SettingsForm>();
+  /** The settings as they were read. */
+  let was: StationSettings = {};
   let withLogin = $state(false);
   const login = $state({ user: '', password: '' });
   let busy = $state(false);
@@ -22,31 +24,37 @@
   const hint = (key: 'duty_number' | 'listen' | 'broker'): string => say(written(key) ? 'settings.written.hint' : `settings.${key}.hint`);
   const offersLogin = $derived(Boolean(form?.settings.broker) && !written('broker'));
 
+  async function read(): Promise<void> {
+    form = await readSettings(client, station.id);
+    was = $state.snapshot(form.settings);
+  }
+
   async function attempt(step: () => Promise<void>): Promise<void> {
     [busy, trouble] = [true, ''];
     try {
       await step();
     } catch (e) {
       trouble = reasonOf(e);
+      if (e instanceof Problem && e.body.code === 'stale') await read().catch(() => undefined); // the next try reads again
     }
     busy = false;
   }
 
-  function save(e: SubmitEvent, { settings }: SettingsForm): void {
+  function save(e: SubmitEvent, settings: StationSettings): void {
     e.preventDefault();
     void attempt(async () => {
-      if (await saveSettings(client, station.id, settings, offersLogin && withLogin ? login : undefined)) close();
+      if (await saveSettings(client, station.id, was, settings, offersLogin && withLogin ? login : undefined)) close();
       else trouble = say('settings.waits');
     });
   }
 
-  onMount(() => void attempt(async () => void (form = await readSettings(client, station.id))));
+  onMount(() => void attempt(read));
 </script>
 
 <Dialog title={say('settings.title', { name: station.name })} {close}>
   {#if form}
     {const { settings, usual } = $derived(form)}
-    <form onsubmit={(e) => save(e, { settings, usual })} aria-busy={busy}>
+    <form onsubmit={(e) => save(e, settings)} aria-busy={busy}>
       {#if isTrusted(station.kind)}
         <label>{say('settings.duty_number')}<input type="tel" class="figures" autocomplete="off" maxlength="40" disabled={written('duty_number')} bind:value={settings.duty_number} /></label>
         <p class="quiet">{hint('duty_number')}</p>

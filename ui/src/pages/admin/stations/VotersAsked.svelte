@@ -36,7 +36,7 @@
     [busy, trouble] = [true, ''];
     try {
       const { settings } = await readSettings(client, chosen);
-      if (await saveSettings(client, chosen, { ...settings, voter: true })) asking = undefined;
+      if (await saveSettings(client, chosen, settings, { ...settings, voter: true })) asking = undefined;
       else trouble = say('settings.waits');
       named();
     } catch (e) {

@@ -13,9 +13,9 @@ const pathOf = (station: string): string => `/v1/stations/${encodeURIComponent(s
 export const readSettings = (client: Client, station: string): Promise<SettingsForm> => client.get<SettingsForm>(pathOf(station));
 
 /** Resolves to whether the settings are in force already. A number field that was emptied holds null, which is left out. */
-export async function saveSettings(client: Client, station: string, all: StationSettings, login?: BrokerLogin): Promise<boolean> {
+export async function saveSettings(client: Client, station: string, was: StationSettings, all: StationSettings, login?: BrokerLogin): Promise<boolean> {
   const settings = Object.fromEntries(Object.entries<unknown>({ ...all }).filter(([, value]) => value !== null));
-  return (await client.change<Submitted>(pathOf(station), { settings, login })).kept.recorded;
+  return (await client.change<Submitted>(pathOf(station), { settings, was, login })).kept.recorded;
 }
 
 function dutyWords(s: StationHealth): string {
