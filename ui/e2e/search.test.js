@@ -12,6 +12,8 @@ import { shot } from './shots.js';
 /** 辛屯村站 and, about 400 m from it, the near end of 张永村: both inside the first ring. */
 const atXinzhuang = { longitude: 116.5, latitude: 39.3203 };
 const westEnd = { longitude: 116.49559, latitude: 39.32036 };
+/** Nine kilometres away. */
+const farEast = { longitude: 116.6, latitude: 39.29 };
 const tree = { lon: 116.502, lat: 39.3205, words: '村东头大槐树' };
 const whom = '82 岁奶奶，灰布衫，左腿不便';
 
@@ -90,13 +92,17 @@ const kept = (page) =>
   });
 
 test('a search, from the description to the end', { timeout: 300_000 }, async () => {
+  const sun = await phone('caojiawu-post', 'officer-sun', farEast);
+  const guo = await phone('caojiawu-post', 'vol-guo', farEast);
   const lin = await phone('xinzhuang', 'vol-lin', atXinzhuang);
   const xu = await phone('zhangyong', 'vol-xu', westEnd);
-  const sun = await phone('caojiawu-post', 'officer-sun', { longitude: 116.6, latitude: 39.29 });
 
+  // Outside the ring only the officer of the responsible post is rung: the run card calls him by name.
   const first = await report('missing');
   for (const page of [lin, xu]) await alarm(page, /走丢了/).waitFor();
-  assert.equal(await alarm(sun, /走丢了/).count(), 0, 'he is outside the ring');
+  await alarm(sun, /走丢了/).getByText('点名请您前往').waitFor();
+  assert.equal(await alarm(guo, /走丢了/).count(), 0, 'the volunteer beside him is outside the ring');
+  await leave(guo);
   await alarm(lin, /走丢了/).getByText('还没有说长什么样').waitFor();
 
   // The description arrives later, without another tone.
@@ -144,8 +150,9 @@ test('a search, from the description to the end', { timeout: 300_000 }, async ()
   assert.equal(await xu.getByRole('dialog').count(), 0);
   assert.deepEqual(await Promise.all([lin, xu].map(tones)), then);
 
-  // An officer outside the ring is sent by name.
+  // The officer has not answered the call, so the desk sends him.
   await decide(second, { kind: 'assigned', person: 'officer-sun' });
+  await alarm(sun, /走丢了/).getByText('派您去').waitFor();
   await press(alarm(sun, /走丢了/), '我去');
   await sun.getByRole('button', { name: '出发', exact: true }).waitFor();
 
