@@ -43,22 +43,23 @@ inSmallCounty((seats) => {
   });
 
   test('an order from outside the ring rings like an alarm, after a reload, and again after declining', { timeout }, async () => {
-    const far = await raise('fire', { place: { grid: 'chaizhuangzi' } });
-    await phone.getByRole('button', { name: /附近发生火情/ }).waitFor();
-    assert.equal(await alarm(phone, /火/).count(), 0, 'she is outside the ring');
+    // Not a fire: its run card would call her by name, for her first aid.
+    const far = await raise('abduction', { place: { grid: 'chaizhuangzi' } });
+    await phone.getByRole('button', { name: /被人带走了/ }).waitFor();
+    assert.equal(await alarm(phone, /被人带走了/).count(), 0, 'she is outside the ring');
     await send(far);
-    await alarm(phone, /火/).getByText('派您去').waitFor();
+    await alarm(phone, /被人带走了/).getByText('派您去').waitFor();
     await tone(phone, 'first');
     await shot(phone, 'order');
     await phone.reload();
-    await button(alarm(phone, /火/), '去不了').click();
+    await button(alarm(phone, /被人带走了/), '去不了').click();
     await button(phone, '离得太远').click();
-    await phone.getByRole('button', { name: /火/ }).filter({ hasNotText: '待答复' }).waitFor(); // the station has her answer
+    await phone.getByRole('button', { name: /被人带走了/ }).filter({ hasNotText: '待答复' }).waitFor(); // the station has her answer
     await send(far);
-    await alarm(phone, /火/).getByText('派您去').waitFor();
+    await alarm(phone, /被人带走了/).getByText('派您去').waitFor();
     await callOff(far);
     await phone.getByRole('dialog', { name: /不用处理/ }).waitFor();
-    assert.equal(await alarm(phone, /火/).count(), 0);
+    assert.equal(await alarm(phone, /被人带走了/).count(), 0);
   });
 
   test('no dialog covers an order, and it follows one correction after another', { timeout }, async () => {

@@ -21,7 +21,7 @@ export async function onDuty(page) {
     const late = await begin.click({ timeout: 2000 }).catch((e) => e);
     if (!late || (await heard.isVisible())) return 'yes';
     // An alarm covers the button, or the browser has allowed sound meanwhile. Otherwise the machine was busy.
-    return late.message.includes('intercepts pointer events') || !(await begin.isVisible()) ? 'no' : undefined;
+    return /element is inert|intercepts pointer events/.test(late.message) || !(await begin.isVisible()) ? 'no' : undefined;
   });
   if (touched === 'yes') await heard.click();
 }
