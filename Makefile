@@ -39,7 +39,8 @@ IN_MEMORY = $(shell grep -qs ' /dev/shm .*noexec' /proc/mounts || df -Pk /dev/sh
 # make check runs vet. Many tests wait for the real clock, so four packages run at a time. Each test's time is in the JSON file.
 # nopages leaves screens and manual out of the stations, so that a change there does not void go's cached results.
 # The longest packages start first.
-go-test = $(IN_MEMORY) GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg $(1) -- -vet=off -tags nopages -p 4 -timeout 40m $(2) ./node ./cmd/hive ./cluster/record ./...
+GO_TESTS = ./node ./cmd/hive ./cluster/record ./...
+go-test = $(IN_MEMORY) GOGC=400 $(GOTESTSUM) --format pkgname --format-hide-empty-pkg $(1) -- -vet=off -tags nopages -p 4 -timeout 40m $(2) $(GO_TESTS)
 QUICK_GO = $(call go-test,--hide-summary skipped --jsonfile bin/go-quick.json,-short)
 JOURNEYS = cd ui && $(IN_MEMORY) node e2e/run.js
 

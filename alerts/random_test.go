@@ -46,6 +46,7 @@ func randomEvent(s *story, rng *rand.Rand) Event {
 func TestFoldHoldsWhateverHappens(t *testing.T) {
 	seeds := uint64(30)
 	if testing.Short() {
+		t.Attr("tier", "both")
 		seeds = 3
 	}
 	for seed := range seeds {

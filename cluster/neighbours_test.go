@@ -44,6 +44,7 @@ func TestInASmallCountyEverybodyMeetsEverybody(t *testing.T) {
 func TestStreamsOfABigCounty(t *testing.T) {
 	n := 2000
 	if testing.Short() {
+		t.Attr("tier", "both")
 		n = 500
 	}
 	members, voters := laid(n, 45), []alerts.StationID{"s0400", "s0401", "s0402"}

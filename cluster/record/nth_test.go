@@ -195,6 +195,7 @@ func TestEveryNthDiskOperationFails(t *testing.T) {
 	start, runs, bit := time.Now(), 0, map[faultfs.Fault]int{}
 	step := 1
 	if testing.Short() {
+		t.Attr("tier", "both")
 		step = 7
 	}
 	for n := 1; n <= f.Ops(); n += step {

@@ -36,6 +36,7 @@ func TestTheFactsDecideWhateverWasPressedFirst(t *testing.T) {
 	})
 	all, n := &comparison{straight: map[facts]*outcome{}, cases: map[string]int{}}, *seeds*10
 	if testing.Short() {
+		t.Attr("tier", "both")
 		n = min(n, quickHistories)
 	}
 	fresh := func() player { return newHistory(rules, &comparison{straight: all.straight, cases: map[string]int{}}) }

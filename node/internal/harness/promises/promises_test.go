@@ -42,6 +42,7 @@ func TestThePromisesHoldWhateverPeopleDo(t *testing.T) {
 	fresh := func() player { return newCounty(shipped) }
 	n := *seeds
 	if testing.Short() {
+		t.Attr("tier", "both")
 		n = min(n, 30)
 	}
 	accepted, failures := map[alerts.Kind]int{}, 0

@@ -124,6 +124,7 @@ func TestASlipAndItsUndoLeaveEverySeatTheSameOffers(t *testing.T) {
 	shipped := shippedWith(t, map[string][]alerts.Route{"service": {{To: "power"}}})
 	n := min(*seeds, 100)
 	if testing.Short() {
+		t.Attr("tier", "both")
 		n = min(n, 10)
 	}
 	undone, failures := map[alerts.Kind]int{}, 0
