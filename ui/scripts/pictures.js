@@ -1,4 +1,4 @@
-// Plays a day in the demo county and writes the manual's pictures of its screens into ui/manual: make pictures.
+// Plays the demo county and writes the manual's and the README's pictures of its screens into ui/manual: make pictures.
 // The pictures are compiled into the program, so they are lossy and small.
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -19,10 +19,10 @@ const handset = { viewport: { width: 390, height: 760 }, deviceScaleFactor: 1.5,
 
 const press = (within, name) => within.getByRole('button', { name, exact: typeof name === 'string' }).click();
 
-async function picture(page, name) {
+async function picture(page, name, clip) {
   await page.mouse.move(0, 0);
   await page.waitForTimeout(2500); // a map does not say when it has drawn its tiles
-  await page.screenshot({ path: path(`../manual/${name}.webp`), quality: 70, animations: 'disabled' });
+  await page.screenshot({ path: path(`../manual/${name}.webp`), quality: 70, animations: 'disabled', clip });
 }
 
 /** Opens a station's page on a new device, in the light theme, which prints well. */
@@ -53,6 +53,15 @@ async function as(station, who) {
   };
   const { token } = await send('/v1/session', who);
   return (route, body) => send(route, body, { Authorization: `Bearer ${token}` });
+}
+
+/** The README's picture: the demo's first page in the middle of its story. */
+async function search() {
+  const page = await visit(post, '/', { viewport: { width: 1280, height: 1000 }, deviceScaleFactor: 1.5 });
+  await press(page, /看一遍/);
+  await page.getByText(/^民警王强到了/).waitFor({ timeout: 180_000 });
+  const { y, height } = await page.getByRole('region', { name: '一个下午的辛屯村' }).boundingBox();
+  await picture(page, 'led-search', { x: 0, y: y - 8, width: 1280, height: height + 16 });
 }
 
 /** Small matters that are settled before the first picture, so that the history and the village's page are not empty. */
@@ -163,13 +172,23 @@ async function inputs() {
 
 const browser = await open();
 let county;
-try {
+
+/** Plays scenes one after the other in a new demo county. */
+async function play(...scenes) {
   county = await County.start();
-  for (const scene of [morning, office, residents, quarrel, fire, inputs]) {
-    await scene();
-    await Promise.all(browser.contexts().map((context) => context.close()));
+  try {
+    for (const scene of scenes) {
+      await scene();
+      await Promise.all(browser.contexts().map((context) => context.close()));
+    }
+  } finally {
+    await county.stop();
   }
+}
+
+try {
+  await play(search);
+  await play(morning, office, residents, quarrel, fire, inputs);
 } finally {
   await browser.close();
-  await county?.stop();
 }
