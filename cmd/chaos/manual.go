@@ -82,19 +82,9 @@ func (q quote) find(blocks []block) (block, error) {
 
 // notRun returns the examples that no test runs as they are written, each with the reason.
 func notRun() map[quote]string {
-	const benchmark = "It measures, for minutes, in a source checkout."
 	return map[quote]string{
-		{page: "backup", words: "/etc/fstab"}:             "It needs a disk of its own.",
-		{page: "bell", words: "test-modem"}:               "It needs a modem and a person with a telephone.",
-		{page: "boxes", words: "clevis-tpm2"}:             "It needs a TPM, an encrypted disk and a kernel of its own.",
-		{page: "figures", words: "LongIncident"}:          benchmark,
-		{page: "figures", words: "firstvisit.test.js"}:    "It runs in a source checkout, where make test-all runs it too.",
-		{page: "figures", words: "TestAPhoneInALarge"}:    benchmark,
-		{page: "figures", words: "BenchmarkPeople"}:       benchmark,
-		{page: "figures", words: "-bench Push"}:           benchmark,
-		{page: "figures", words: "BenchmarkLine"}:         benchmark,
-		{page: "figures", words: "-bench FirstCalls"}:     benchmark,
-		{page: "figures", words: "TestTheFloodNight"}:     "It runs in a source checkout, where make test-all runs it too.",
-		{page: "figures", words: "./node/basemap/roads "}: benchmark,
+		{page: "backup", words: "/etc/fstab"}: "It needs a disk of its own.",
+		{page: "bell", words: "test-modem"}:   "It needs a modem and a person with a telephone.",
+		{page: "boxes", words: "clevis-tpm2"}: "It needs a TPM, an encrypted disk and a kernel of its own.",
 	}
 }

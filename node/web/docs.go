@@ -25,7 +25,7 @@ type frameDoc struct {
 func clientFrames() []frameDoc {
 	return []frameDoc{
 		{"hello", "Opens the session; must arrive within 5 seconds. Carries the token, the device, the alarms it has heard, and the cursors to resume from.", api.HelloFrame{}},
-		{"position", "The person's position. It may bring them within range of an alarm. Dispatchers see it only while the person is on duty or on the way.", api.PositionFrame{}},
+		{"position", "The person's position; every 5 seconds is often enough. It may bring them within range of an alarm. Dispatchers see it only while the person is on duty or on the way.", api.PositionFrame{}},
 		{"duty", "Whether the person is on duty or willing to be called. Off duty, no alarm sounds.", api.DutyFrame{}},
 		{"receipt", "What happened to an alarm on this device. Each state counts once per device and wave.", api.ReceiptFrame{}},
 		{"ping", "Asks for a pong, for scripts that cannot see the protocol's own pings.", api.PingFrame{}},
@@ -37,19 +37,27 @@ func serverFrames() []frameDoc {
 		{"welcome", "Answers hello. Alarms, stand-downs and then history follow.", api.WelcomeFrame{}},
 		{"alarm", "Sound an alarm now. Sent once per device and wave, before the incident itself.", api.AlarmFrame{}},
 		{"stood_down", "Stop the alarm: the incident ended for this person. After the receipt `released` the device may forget the wave.", api.StoodDownFrame{}},
-		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record.", api.IncidentFrame{}},
-		{"patch", "From hive.v3 on, instead of an incident frame: what has changed since the last incident or patch frame of that incident on this connection.", api.PatchFrame{}},
+		{"incident", "An incident as this person may see it. It replaces the previous state. After a new alarm it waits up to 100 ms for the record. " +
+			"Its `source` is `kiosk`, `patrol`, `phone`, `counter`, `resident`, `round`, `silence`, `input` (a button, sensor or program) or `input_fault` (a device needs attention). " +
+			"From 20 answers on, `due` in `responders` is updated once a minute, and when that person answers.", api.IncidentFrame{}},
+		{"patch", "From hive.v3 on, instead of an incident frame: what has changed since the last incident or patch frame of that incident on this connection. " +
+			"Any part may change, also by an erased text or a lost right. Apply it only to what this connection sent, never to an HTTP response. " +
+			"A whole incident frame comes first on each connection, and may come again at any time.", api.PatchFrame{}},
 		{"withdrawn", "This person may no longer see the incident: remove all that is held of it. For pages that were sent it, or named it in hello.", api.WithdrawnFrame{}},
 		{"kept", "How an event that you added is stored now: at this station, at n others, recorded.", api.KeptFrame{}},
 		{"receipts", "How many devices a wave reached, over all stations. For those who work the incident, and whoever raised it.", api.ReceiptsFrame{}},
 		{"roll", "Who was called to an incident and how far the alarm got with each; at most once a second. For its dispatchers, until it is archived.", api.DeliveryFrame{}},
 		{"refused", "An event was refused: why, and in favour of which one. For whoever added it, and dispatchers.", api.RefusedFrame{}},
-		{"positions", "Positions that changed, at most once a second. Dispatchers get all of their areas. Police on duty get each other's, police and the leader of an alarm those of its people, and whoever accepted it the leader's.", api.PositionsFrame{}},
+		{"positions", "Positions that changed, at most once a second. Dispatchers get all of their areas. Police on duty get each other's, police and the leader of an alarm those of its people, and whoever accepted it the leader's; " +
+			"police who accepted it also get each other's. Keep a position until an entry with `gone` names its person, and discard all at `welcome`. " +
+			"Frames with `lag` never have the receiver's own position, and bring moves every 5 to 60 seconds, more slowly the more people are shown: " +
+			"add `lag` to the age at which you show a position as out of date.", api.PositionsFrame{}},
 		{"board", "The whole unit board, when it changed, at most once a second. For dispatchers.", api.BoardFrame{}},
 		{"papers", "Rules, territory or base map changed: load them again.", api.ConfigFrame{}},
-		{"warnings", "A warning was sent, changed or ended: ask GET /v1/warnings.", api.WarningsFrame{}},
-		{"stations", "The list of stations changed: where to connect if this one fails.", api.StationsFrame{}},
-		{"stations_patch", "With hive.v4, instead of a stations frame: what has changed since the last stations or stations_patch frame on this connection.", api.StationsPatchFrame{}},
+		{"warnings", "A warning was sent, changed, ended or has expired: ask GET /v1/warnings. Answers and numbers cause no frame, so poll the roll.", api.WarningsFrame{}},
+		{"stations", "The list of stations changed: where to connect if this one fails. Read GET /v1/stations after `welcome`; this frame replaces that list.", api.StationsFrame{}},
+		{"stations_patch", "With hive.v4, instead of a stations frame: what has changed since the last stations or stations_patch frame on this connection. " +
+			"The first change comes as a stations frame: keep that for the patches, which never apply to the HTTP response.", api.StationsPatchFrame{}},
 		{"new_device", "Another device was let in as this person within 30 days, and has signed in at this station. For the person's earlier devices; repeated after every hello.", api.NewDeviceFrame{}},
 		{"error", "A frame was invalid, or history is incomplete. The connection stays open.", api.ErrorFrame{}},
 		{"pong", "Answers ping.", api.PongFrame{}},
@@ -68,7 +76,8 @@ const liveDoc = "Websocket at /v1/live, subprotocol hive.v1. Every frame is one 
 	"at any station: the server sends what was missed, and no alarm sounds twice. " +
 	"A client that is too slow is closed with 4000 and resumes the same way. " +
 	"Ignore frames of unknown type; the server answers unknown frames with error. " +
-	"After every close except 4001 and 4002, reconnect with exponential back-off from 0.5 to 15 seconds and full jitter, without giving up."
+	"After every close except 4001 and 4002, reconnect with exponential back-off from 0.5 to 15 seconds and full jitter, without giving up. " +
+	"The Go package `hivemesh/node/client` does all this: set `FeedOptions.Patched`, and call `Client.Whole` for a whole timeline."
 
 // docServer serves the description of the API.
 type docServer struct {

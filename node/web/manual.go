@@ -44,7 +44,7 @@ var movedPages = map[string]string{
 	"station":     "watching",
 	"release-key": "upgrade",
 	"figures":     "promises",
-	"live":        "/docs",
+	"live":        "/docs#live",
 }
 
 //go:embed manual

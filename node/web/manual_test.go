@@ -64,7 +64,8 @@ func TestTheManual(t *testing.T) {
 	}
 	for path, want := range map[string]string{
 		"/manual/report": "/manual/kiosk", "/manual/report.md": "/manual/kiosk.md", "/manual/report.zh": "/manual/kiosk.zh",
-		"/manual/affairs.zh.md": "/manual/kiosk.zh.md", "/manual/live.zh.md": "/docs",
+		"/manual/affairs.zh.md": "/manual/kiosk.zh.md", "/manual/live": "/docs#live", "/manual/live.zh.md": "/docs#live",
+		"/manual/figures.md": "/manual/promises.md", "/manual/figures.zh.md": "/manual/promises.zh.md",
 	} {
 		if a := getPage(s, path); a.Code != http.StatusFound || a.Header().Get("Location") != want {
 			t.Errorf("%s: %d to %q, want %s", path, a.Code, a.Header().Get("Location"), want)
@@ -120,8 +121,13 @@ func TestEveryReleasedPageOfTheManualKeepsItsAddress(t *testing.T) {
 	for page := range strings.FieldsSeq(releasedPages) {
 		for _, ending := range []string{"", ".md", ".zh", ".zh.md"} {
 			a := getPage(s, "/manual/"+page+ending)
-			if a.Code == http.StatusFound {
-				a = getPage(s, a.Header().Get("Location"))
+			switch target, _, _ := strings.Cut(a.Header().Get("Location"), "#"); {
+			case a.Code != http.StatusFound:
+			case strings.HasPrefix(target, "/manual/"):
+				a = getPage(s, target)
+			default: // like the API that it describes, /docs needs HTTPS
+				a = httptest.NewRecorder()
+				s.Handler().ServeHTTP(a, httptest.NewRequest(http.MethodGet, "https://127.0.0.1:8080"+target, nil))
 			}
 			if a.Code != http.StatusOK {
 				t.Errorf("/manual/%s%s: %d; movedPages must lead from it to a page that exists", page, ending, a.Code)

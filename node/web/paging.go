@@ -9,7 +9,8 @@ import (
 )
 
 const earlierDoc = "Pages of the timeline or thread that `earlier` of an incident stands for. A page has 20 lines, and the oldest is page 0. " +
-	"Use a page only if its digest is the one in `earlier`; otherwise the incident has changed, and you need its present state first."
+	"Use a page only if its digest is the one in `earlier`; otherwise the incident has changed, and you need its present state first. " +
+	"A digest depends only on what the person is shown, so a page can be kept across connections and stations."
 
 // Minimal lets a client ask for incidents in pages. It is a header, because older stations refuse unknown query parameters.
 type Minimal struct {

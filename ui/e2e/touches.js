@@ -1,14 +1,14 @@
-// Counts the touches that a job takes, and holds the manual to that figure.
+// Counts the touches that a job takes, and compares them with the table of touches in FIGURES.md.
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
-const manual = (name) => readFile(new URL(`../manual/${name}`, import.meta.url), 'utf8');
+const figures = new URL('../../node/sim/FIGURES.md', import.meta.url);
 
 /** The rows of the table of touches, which is the page's last section, as [job, touches]. */
 const rowsOf = (page) => [...page.slice(page.lastIndexOf('\n## ')).matchAll(/^\| (.+) \| (\d+) \|$/gm)].map(([, job, n]) => [job, Number(n)]);
 
 /**
- * Does a job on a page, and fails unless it took as many touches as the manual's row of that name says, in both languages.
+ * Does a job on a page, and fails unless it took as many touches as the table's row of that name says.
  * A touch is a press of the pointer, or a field that is filled without one. The page must not be loaded anew meanwhile.
  */
 export async function touches(page, job, work) {
@@ -26,8 +26,7 @@ export async function touches(page, job, work) {
   });
   await work();
   const took = await counter.evaluate((counted) => counted.n);
-  const [en, zh] = [rowsOf(await manual('figures.md')), rowsOf(await manual('figures.zh.md'))];
-  const k = en.findIndex(([name]) => name === job);
-  assert.ok(k >= 0, `figures.md has no row "${job}"; it took ${took} touches`);
-  assert.deepEqual({ en: en[k][1], zh: zh[k]?.[1] }, { en: took, zh: took }, `"${job}" took ${took} touches`);
+  const listed = new Map(rowsOf(await readFile(figures, 'utf8'))).get(job);
+  assert.ok(listed !== undefined, `FIGURES.md has no row "${job}"; it took ${took} touches`);
+  assert.equal(took, listed, `"${job}" took ${took} touches, and FIGURES.md says ${listed}`);
 }
