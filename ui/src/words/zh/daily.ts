@@ -29,7 +29,7 @@ export const daily = {
   'similar.loses.police': '已有只归民警处置的上报并入这一件：请先撤销合并，再更正类别',
   'similar.loses.correction': '建议只能和建议合在一起：请先撤销合并，再更正类别',
   'similar.loses.sealed': '另一件是保密警情，这一件不是：请保留保密的那一件',
-  'similar.loses.silent': '另一件是无声上报，这一件不是：请保留无声的那一件',
+  'similar.loses.silent': '另一件是静默上报，这一件不是：请保留静默的那一件',
   'similar.loses.department': '另一件还有部门在办，部门不能知道这一件：请等部门答复后再合并',
   'similar.party': '并入件报警人 #{n}',
   'course.lacks.verdict': '评价：{who}',
