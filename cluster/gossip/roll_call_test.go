@@ -111,6 +111,15 @@ func TestOneDiesAndThenHalf(t *testing.T) {
 	})
 }
 
+// Stations on mixed links confirm no suspicion in a county of five, so memberlist on a LAN waits for its longest timeout.
+func TestOneDiesWhereLinksDiffer(t *testing.T) {
+	onBothLinks(t, func(t *testing.T, m *mesh, mixed bool) {
+		m.county(5, func(c *gossip.Config) { reached(gossip.ReachDirect, mixed != (c.Self > box(2)))(c) })
+		m.die(1)
+		m.die(1)
+	})
+}
+
 // A few survivors' memberlists probe the dead one by one, and hand them to a newcomer as alive.
 func TestAllButSixDie(t *testing.T) {
 	onBothLinks(t, func(t *testing.T, m *mesh, mixed bool) {

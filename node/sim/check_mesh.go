@@ -75,8 +75,6 @@ func (l *indexedHistory) moreThanMildLoss(from, to time.Time) bool {
 // called dead by every station that ran all the time.
 func lossSeen(l *indexedHistory) (bad []string) {
 	t := (*findings)(&bad)
-	// Otherwise a minute is promised, and no stop is that long.
-	onLAN := func(id alerts.StationID) bool { return l.Plan.linksOf(id) == node.LinksLAN && !l.Plan.NAT }
 	for _, stop := range l.Faults {
 		due := stop.From.Add(seenWithin)
 		if stop.Kind != Restart && stop.Kind != Crash || !stop.To.After(due.Add(sampleEvery)) {
@@ -90,8 +88,8 @@ func lossSeen(l *indexedHistory) (bad []string) {
 			if !s.At.After(due) || s.At.After(due.Add(sampleEvery)) || s.Station == dead {
 				continue
 			}
-			if !onLAN(s.Station) || !onLAN(dead) {
-				continue
+			if !l.noticesQuickly(s, dead) {
+				continue // a minute is promised, and no stop is that long; the tests of gossip check it
 			}
 			l.cases++
 			if slices.Contains(s.Alive, dead) {
@@ -100,6 +98,27 @@ func lossSeen(l *indexedHistory) (bad []string) {
 		}
 	}
 	return bad
+}
+
+// confirmations is how many other stations must confirm a suspicion, where the county has that many, before memberlist on a LAN
+// acts on it after 4 s. Without any it waits for 24 s.
+const confirmations = 2
+
+// noticesQuickly reports whether a station has only seenWithin to notice a death: both are on a LAN, and so are the stations that
+// have to confirm it. Those with mixed links rest between their probes, and confirm nothing in a county of five.
+func (l *indexedHistory) noticesQuickly(by Sample, dead alerts.StationID) bool {
+	onLAN := func(id alerts.StationID) bool { return l.Plan.linksOf(id) == node.LinksLAN && !l.Plan.NAT }
+	others, confirming := 0, 0
+	for _, id := range by.Alive {
+		if id == by.Station || id == dead {
+			continue
+		}
+		others++
+		if onLAN(id) {
+			confirming++
+		}
+	}
+	return onLAN(by.Station) && onLAN(dead) && (others < confirmations || confirming >= confirmations)
 }
 
 // stoppedMeanwhile reports whether another station was down during a stop.

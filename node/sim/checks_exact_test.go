@@ -109,3 +109,20 @@ func TestAnUnansweredAlertIsItsReportersOwn(t *testing.T) {
 		}
 	}
 }
+
+// In a county of five, a station on a LAN has 20 s to notice a death as long as two others on a LAN can confirm it.
+func TestADeathIsNoticedQuicklyWhereItCanBeConfirmed(t *testing.T) {
+	others := []alerts.StationID{village, "fourth", "fifth"}
+	for mixed, fine := range []bool{false, false, true, true} {
+		h := honest(t)
+		h.Plan.differ.links = map[alerts.StationID]string{}
+		for _, id := range others[:mixed] {
+			h.Plan.differ.links[id] = node.LinksMixed
+		}
+		h.Faults = []Span{{Kind: Crash, Stations: []alerts.StationID{far}, From: h.Began, To: h.Healed}}
+		h.Samples = []Sample{{At: h.Began.Add(seenWithin + time.Second), Station: post, Alive: append(others, post, far)}}
+		if bad := broken(h, []string{"LossSeen"}); (len(bad) == 0) != fine {
+			t.Errorf("%d stations have mixed links: %v", mixed, bad)
+		}
+	}
+}
