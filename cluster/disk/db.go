@@ -18,7 +18,7 @@ import (
 const (
 	// lockTimeout is how long to wait for another process to release a file: it may be just ending.
 	lockTimeout = 2 * time.Second
-	// CloseTimeout is how long Close waits for a disk that hangs. It is shorter than the time a service has to stop.
+	// CloseTimeout is how long Close waits for one write. It is much shorter than the time a service has to stop.
 	CloseTimeout = 5 * time.Second
 )
 

@@ -159,6 +159,33 @@ func TestCloseGivesUpOnHungDisk(t *testing.T) {
 	tx.Rollback()
 }
 
+// A station that was stopped on a slow disk ended with an error, because the last writes of a store shared one timeout. Writes
+// of other stores must not hide that a store hangs.
+func TestAWriterIsAwaitedWhileItsWritesEnd(t *testing.T) {
+	const writes, each = 4, CloseTimeout - time.Second
+	for store, want := range map[string]struct {
+		err  error
+		took time.Duration
+	}{"slow": {nil, writes * each}, "hung": {ErrHangs, CloseTimeout}} {
+		synctest.Test(t, func(t *testing.T) {
+			d := WithFaults(&Faults{Before: func(Op) error { time.Sleep(each); return nil }})
+			done, begin := make(chan struct{}), time.Now()
+			go func() {
+				defer close(done)
+				for range writes {
+					if err := d.Files("slow").Write(filepath.Join(t.TempDir(), "x"), nil); err != nil {
+						t.Error(err)
+					}
+				}
+			}()
+			if err := d.AwaitWriter(store, "", done); !errors.Is(err, want.err) || time.Since(begin) != want.took {
+				t.Errorf("%s: %v after %v, want %v after %v", store, err, time.Since(begin), want.err, want.took)
+			}
+			<-done
+		})
+	}
+}
+
 // Between fork and exec a child shares all open files, and their locks. In virtual time, where lockTimeout passes at once, a
 // station found its own file in use when another test started a program.
 func TestAFileOpensWhileProgramsAreStarted(t *testing.T) {

@@ -44,6 +44,7 @@ type Disk struct {
 	faults *Faults
 	log    *zap.Logger
 	failed atomic.Uint64 // number of failed writes
+	wrote  sync.Map      // Op → time.Time: when a store last began a write
 
 	mu      sync.Mutex
 	space   Space
@@ -228,7 +229,33 @@ func (d *Disk) before(op Op) error {
 	if d == nil {
 		return nil
 	}
-	return d.faults.before(op)
+	err := d.faults.before(op)
+	if op.Kind == OpWrite {
+		d.wrote.Store(op, time.Now())
+	}
+	return err
+}
+
+// AwaitWriter waits until the writer of a store that is closing is done. It returns ErrHangs if the store begins no write for
+// CloseTimeout. A writer needs several writes to finish, so a limit on their sum would take a slow disk for one that hangs.
+func (d *Disk) AwaitWriter(store, cell string, done <-chan struct{}) error {
+	for wait := CloseTimeout; wait > 0; wait = CloseTimeout - time.Since(d.lastWrite(store, cell)) {
+		select {
+		case <-done:
+			return nil
+		case <-time.After(wait):
+		}
+	}
+	return ErrHangs
+}
+
+func (d *Disk) lastWrite(store, cell string) time.Time {
+	if d == nil {
+		return time.Time{}
+	}
+	last, _ := d.wrote.Load(Op{Store: store, Cell: cell, Kind: OpWrite})
+	at, _ := last.(time.Time)
+	return at
 }
 
 func (d *Disk) countFailure(err error) {

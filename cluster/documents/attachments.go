@@ -85,12 +85,10 @@ func OpenAttachments(d *disk.Disk, dir string, log *zap.Logger) *Attachments {
 // Close waits for what is being written; on a disk that hangs not for long.
 func (s *Attachments) Close() error {
 	close(s.stop)
-	select {
-	case <-s.done:
-		return s.closeErr
-	case <-time.After(disk.CloseTimeout):
-		return fmt.Errorf("close the attachments: %w", disk.ErrHangs)
+	if err := s.disk.AwaitWriter("attachments", "", s.done); err != nil {
+		return fmt.Errorf("close the attachments: %w", err)
 	}
+	return s.closeErr
 }
 
 // Put stores an attachment of an incident, on disk when it returns, and names it.

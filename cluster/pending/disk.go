@@ -287,7 +287,7 @@ func (s *Set) Err() error {
 }
 
 // Close writes what is still dirty, once, and closes the file. Later Puts get ErrClosed. If the disk hangs, Close
-// returns disk.ErrHangs after disk.ClosePatience, and the writer ends when the disk answers.
+// returns disk.ErrHangs after disk.CloseTimeout, and the writer ends when the disk answers.
 func (s *Set) Close() error {
 	s.mu.Lock()
 	closed := s.closed
@@ -297,14 +297,10 @@ func (s *Set) Close() error {
 		return nil
 	}
 	close(s.stop)
-	late := time.NewTimer(disk.CloseTimeout)
-	defer late.Stop()
-	select {
-	case <-s.done:
-		return s.closeErr
-	case <-late.C:
-		return fmt.Errorf("close the pending set, %d events may not be on disk: %w", s.countUnkept(), disk.ErrHangs)
+	if err := s.disk.AwaitWriter("pending", "", s.done); err != nil {
+		return fmt.Errorf("close the pending set, %d events may not be on disk: %w", s.countUnkept(), err)
 	}
+	return s.closeErr
 }
 
 // countUnkept returns how many events are not known to be on disk, those being written included.

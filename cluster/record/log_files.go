@@ -33,6 +33,8 @@ var bucketLogs = []byte("logs") // raft index → log
 
 // logFiles keeps raft's log: in a journal, which is fast, and then in a bbolt file.
 type logFiles struct {
+	disk      *disk.Disk
+	cell      alerts.CellID
 	dir       string
 	db        *disk.DB
 	journal   *disk.Journal
@@ -57,7 +59,7 @@ func noLogs(dir string) bool {
 // found the disk full.
 func openLogFiles(d *disk.Disk, cell alerts.CellID, dir string, onFailure func(error)) (*logFiles, error) {
 	s := &logFiles{
-		dir: dir, onFailure: onFailure, writing: make(chan struct{}, 1), settling: make(chan struct{}, 1),
+		disk: d, cell: cell, dir: dir, onFailure: onFailure, writing: make(chan struct{}, 1), settling: make(chan struct{}, 1),
 		halfFull: make(chan struct{}, 1), stop: make(chan struct{}), done: make(chan struct{}),
 	}
 	path, behind := filepath.Join(dir, logsFile), filepath.Join(dir, logsBehindFile)
@@ -233,16 +235,10 @@ func (s *logFiles) finish() error {
 // and the bbolt file keeps its name: whoever opens it next may already have looked for it.
 func (s *logFiles) Close() error {
 	close(s.stop)
-	late := time.NewTimer(disk.CloseTimeout)
-	defer late.Stop()
-	select {
-	case <-s.done:
-	case <-late.C:
-		if s.named.CompareAndSwap(false, true) {
-			return fmt.Errorf("close raft's log: %w", disk.ErrHangs)
-		}
-		<-s.done
+	if err := s.disk.AwaitWriter("raft", string(s.cell), s.done); err != nil && s.named.CompareAndSwap(false, true) {
+		return fmt.Errorf("close raft's log: %w", err)
 	}
+	<-s.done
 	return s.closeErr
 }
 

@@ -333,12 +333,8 @@ func (s *store) Close() error {
 	s.changed = make(chan struct{})
 	s.mu.Unlock()
 	close(s.stop)
-	late := time.NewTimer(disk.CloseTimeout)
-	defer late.Stop()
-	select {
-	case <-s.done:
-		return s.closeErr
-	case <-late.C:
-		return fmt.Errorf("close the record store: %w", disk.ErrHangs)
+	if err := s.disk.AwaitWriter("record", string(s.cell), s.done); err != nil {
+		return fmt.Errorf("close the record store: %w", err)
 	}
+	return s.closeErr
 }

@@ -163,7 +163,7 @@ func (r *Keyring) saveCert(s alerts.StationID, der []byte) error {
 	}
 }
 
-// Close waits for certificates being written, for at most disk.ClosePatience.
+// Close waits for certificates being written, for at most disk.CloseTimeout.
 func (r *Keyring) Close() error {
 	done := make(chan struct{})
 	go func() { defer close(done); r.writes.Wait() }()
