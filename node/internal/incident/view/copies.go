@@ -16,7 +16,7 @@ type incidentCopies struct {
 // current selects the copy to show. A migrated incident is shown from its new cell once everything up to the transfer
 // is recorded there. Until then the old copy is shown, so that no recorded entry turns provisional again.
 func (h incidentCopies) current() *alerts.Incident {
-	var best *alerts.Incident
+	var best, shown *alerts.Incident
 	for _, i := range h.copies {
 		if h.migratedAway(i) || h.arriving(i) {
 			continue
@@ -24,11 +24,39 @@ func (h incidentCopies) current() *alerts.Incident {
 		if best == nil || preferred(i, best) {
 			best = i
 		}
+		if i.Cell == h.shownCell {
+			shown = i
+		}
 	}
-	if best == nil && len(h.copies) > 0 {
-		best = h.copies[0]
+	switch {
+	case shown != nil && stays(shown, best):
+		return shown
+	case best == nil && len(h.copies) > 0:
+		return h.copies[0]
 	}
 	return best
+}
+
+// stays reports whether the shown copy is kept although another is preferred: a screen must not show less as recorded
+// than before, and the migration will join both copies. A closed copy is never migrated, and must not hide an open one.
+func stays(shown, other *alerts.Incident) bool {
+	if shown == other || shown.Status.Closed() {
+		return false
+	}
+	turnsProvisional := func(l *alerts.Line) bool {
+		there := other.Line(l.Event.ID)
+		return !l.Provisional && there != nil && there.Provisional
+	}
+	return recordedLines(other) < recordedLines(shown) || shown.HasLine(turnsProvisional)
+}
+
+func recordedLines(i *alerts.Incident) (n int) {
+	for k := range i.Log {
+		if !i.Log[k].Provisional {
+			n++
+		}
+	}
+	return n
 }
 
 // migratedAway reports whether another cell has taken over i.
@@ -74,7 +102,7 @@ func (h incidentCopies) arriving(i *alerts.Incident) bool {
 }
 
 // preferred decides between two cells that both own an incident, raised on both sides of a change of the directory.
-// All stations must show the same copy until one is migrated: the more advanced one.
+// All stations prefer the same copy until one is migrated: the more advanced one.
 func preferred(i, j *alerts.Incident) bool {
 	switch {
 	case i.Status.Closed() != j.Status.Closed(): // an ended incident is not migrated

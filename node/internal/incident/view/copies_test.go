@@ -36,6 +36,17 @@ func TestWhichCopyOfAnIncidentIsShown(t *testing.T) {
 	// One alert was raised in both cells, and somebody answered in the old one, which is to hand it over.
 	answered, leaving, same := held("old", 2, 0, 0, ""), held("old", 3, 0, 3, ""), held("new", 1, 0, 0, "")
 	answered.Status, leaving.Status, same.Status = alerts.StatusHandling, alerts.StatusHandling, alerts.StatusReported
+	// The alert has widened in the new cell meanwhile, and the answer arrives here before the old cell's record.
+	widened, unheard, heard := held("new", 2, 0, 0, ""), held("old", 0, 2, 0, ""), held("old", 1, 1, 0, "")
+	widened.Status, unheard.Status, heard.Status = alerts.StatusReported, alerts.StatusHandling, alerts.StatusHandling
+	widest := held("new", 3, 0, 0, "")
+	widest.Status = alerts.StatusReported
+	// The old cell's answer and transfer are pending in the new cell, behind three entries of its own.
+	joining := held("new", 3, 2, 0, "")
+	joining.Status = alerts.StatusHandling
+	for k, id := range []byte{11, 12, 13, 2, 3} {
+		joining.Log[k].Event.ID = alerts.Hash{id}
+	}
 	cancelled := held("old", 4, 0, 0, "")
 	cancelled.Status = alerts.StatusCancelled
 	for _, c := range []struct {
@@ -57,6 +68,12 @@ func TestWhichCopyOfAnIncidentIsShown(t *testing.T) {
 		{"the same, on its way", []*alerts.Incident{held("old", 3, 0, 0, ""), held("new", 1, 2, 0, "old")}, []alerts.CellID{"old", "new"}, "old", "old"},
 		{"both recorded the alert, and somebody goes", []*alerts.Incident{answered, same}, []alerts.CellID{"old", "new"}, "new", "old"},
 		{"the same, and the old one lets it go", []*alerts.Incident{leaving, same}, []alerts.CellID{"old", "new"}, "old", "old"},
+		{"somebody goes, and that cell's record is not here yet", []*alerts.Incident{widened, unheard}, []alerts.CellID{"old", "new"}, "new", "new"},
+		{"the same, and a part of it is", []*alerts.Incident{heard, widened}, []alerts.CellID{"old", "new"}, "new", "new"},
+		{"the same, and all of it is", []*alerts.Incident{widened, answered}, []alerts.CellID{"old", "new"}, "new", "old"},
+		{"the same, but it is shorter than what was shown", []*alerts.Incident{widest, answered}, []alerts.CellID{"old", "new"}, "new", "new"},
+		{"the answer was shown first", []*alerts.Incident{widest, answered}, []alerts.CellID{"old", "new"}, "old", "old"},
+		{"the answer has migrated, and is not recorded there yet", []*alerts.Incident{leaving, joining}, []alerts.CellID{"old", "new"}, "old", "old"},
 		{"both took the alert, and one has recorded it", []*alerts.Incident{held("new", 0, 1, 0, ""), held("old", 1, 0, 0, "")}, []alerts.CellID{"old", "new"}, "old", "old"},
 		{"both recorded the alert, and one of them ended it", []*alerts.Incident{cancelled, same}, []alerts.CellID{"old", "new"}, "old", "new"},
 	} {
