@@ -136,7 +136,10 @@ const maxRoadLookups = 300
 // RankCandidates returns the people who could be assigned to i, best first, and the open requirements of its run
 // card. on may be nil.
 func (r *Rules) RankCandidates(i *Incident, from []Candidate, on Roads) (best []Choice, lacks []Need) {
-	suits := func(p Candidate) bool { return r.suits(i, p.Roles) }
+	suits := func(p Candidate) bool {
+		byReferral := i.AlarmOpen() && p.Has(DepartmentDesk) && !r.wakes(i, p.Roles) // the desk asks a department, and does not send its people
+		return r.suits(i, p.Roles) && !byReferral
+	}
 	best, lacks = slices.SortedFunc(r.choices(i, from, suits), compareChoices), r.unfilledNeeds(i, from)
 	if first := best[:min(len(best), maxRoadLookups)]; on != nil {
 		for k := range first {

@@ -41,7 +41,7 @@ func TestTheFirstToSendCanBeReached(t *testing.T) {
 		if first["why"] != nil || first["minutes"] != nil || first["metres"] == nil || first["name"] != "孙磊" {
 			t.Errorf("ranked by his home station, and so without minutes, he is %v", first)
 		}
-		for who, why := range map[string]string{"leader-zhang": "unreachable", "officer-wang": "busy", "grid-zhou": "declined", "caller-bai": "not_allowed"} {
+		for who, why := range map[string]string{"leader-zhang": "unreachable", "officer-wang": "busy", "grid-zhou": "declined", "caller-bai": "not_allowed", "power-shi": "not_allowed"} {
 			if all[who]["why"] != why {
 				t.Errorf("%s is %v, want %s", who, all[who], why)
 			}

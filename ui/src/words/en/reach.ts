@@ -37,7 +37,7 @@ export const enReach: Record<keyof typeof zhReach, string> = {
   'runcard.nobody': 'Nobody in reach is free: {rows}',
   'runcard.ring': '{who} (call {number})',
   'escalation.short': 'Too few',
-  'escalation.short.level': 'handed up to the {level} by rule',
+  'escalation.short.level': 'It is now for the {level}, but that calls nobody: telephone for more people',
   'call.button': 'Call people',
   'call.title': 'Call people: {what}',
   'call.whom': 'Whom? One touch calls them',

@@ -36,7 +36,7 @@ export const zhReach = {
   'runcard.nobody': '附近没有能去的：{rows}',
   'runcard.ring': '{who}（请打 {number}）',
   'escalation.short': '还缺人',
-  'escalation.short.level': '已自动上报{level}',
+  'escalation.short.level': '已升为{level}，但不会因此多叫人：请打电话向上级要人',
   'call.button': '叫人',
   'call.title': '叫人：{what}',
   'call.whom': '叫谁？点一下就叫',
