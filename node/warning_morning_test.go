@@ -118,7 +118,7 @@ func TestAnAuditorReadsTheRollsOfHisAreaAndChangesNothing(t *testing.T) {
 		draft.Terms.Villages = []string{village}
 		elsewhere := "/" + warningAs[api.WarningView](m, 201, post, desk, "", draft).ID
 		m.eventually(10*time.Second, "the box has them", m.agreed)
-		if !m.nodes[post].warnings.KeepWords(t.Context(), "cadre-tian", api.BySMS, dike) {
+		if m.nodes[post].warnings.KeepWords(t.Context(), "cadre-tian", api.BySMS, dike).IsZero() {
 			t.Fatal("his words are not kept")
 		}
 

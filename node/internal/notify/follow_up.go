@@ -207,12 +207,11 @@ func (n *Notifier) replyLocked(l *ladder, text string) {
 	n.serveLocked()
 }
 
-// textLocked answers a lifeline's text.
-func (n *Notifier) textLocked(number, text string) {
-	o := &owed{key: owedKey{step: replyKey, what: number}, rank: unconfirmed, cost: cost{use: forFollowUp}}
+// textLocked answers a text that belongs to no ladder.
+func (n *Notifier) textLocked(number, text string, u use) {
+	o := &owed{key: owedKey{step: replyKey, what: number}, rank: unconfirmed, cost: cost{use: u}}
 	o.To, o.Text = number, text
 	n.tellOnceLocked(n.way(api.BySMS), o, func() bool { return true })
-	n.serveLocked()
 }
 
 // sendCode texts an invitation or a sign-in code. It is tried once.

@@ -57,7 +57,7 @@ type Config struct {
 	// OpenModem opens the device of Settings.SMS; nil: it is a serial line.
 	OpenModem func(device string) (io.ReadWriteCloser, error)
 	// PassOn takes what comes to the station's number and is no answer, as lifeline.Line.Take does.
-	PassOn func(context.Context, lifeline.Message) (heard string, err error)
+	PassOn func(context.Context, lifeline.Message) (lifeline.Taken, error)
 	// Phrases returns the recordings that the loudspeaker plays for an alarm; nil: it plays tones.
 	Phrases func(category string, place alerts.Place) [][]byte
 	// Voice says what the line's calls say.
@@ -92,6 +92,7 @@ type Notifier struct {
 	ladders         map[ladderKey]*ladder
 	budget          quota.Budget
 	alarms          map[alerts.IncidentID]*alarm
+	inTransit       map[string]*inTransit // by number
 	card            card
 	sending         []*sending // the oldest first
 	outdated        bool       // a key has answered an alarm since the tick, whose next calls wait for the next one
@@ -113,7 +114,7 @@ func New(cfg Config) *Notifier {
 	}
 	n := &Notifier{
 		cfg: cfg, bell: cfg.Bell, log: cfg.Monitor.PrivateLog().Named("carriers"),
-		ladders: map[ladderKey]*ladder{}, alarms: map[alerts.IncidentID]*alarm{},
+		ladders: map[ladderKey]*ladder{}, alarms: map[alerts.IncidentID]*alarm{}, inTransit: map[string]*inTransit{},
 		costs: costs{of: map[alerts.StationID]costsForm{}, refused: map[costKey]bool{}},
 	}
 	n.ctx, n.stop = context.WithCancel(context.Background())
@@ -230,6 +231,7 @@ func (n *Notifier) Tick() {
 		n.tellPlacesLocked(a, now)
 		n.climbLocked(a, now)
 	}
+	n.followTransitLocked(now)
 	n.standInLocked(now)
 	n.followUpLocked(open, now)
 	n.reviewCallsLocked()

@@ -92,7 +92,9 @@ func TestWithTwoAlarmsABareDigitIsAskedBack(t *testing.T) {
 		}
 		gao := p.phone("vol-gao")
 		gao.Send(ownNumber, "1")
-		p.gets("vol-gao", 10*time.Second, "您的回复还没有记下。"+fire+"：回11我去")
+		i, _ := p.View.Shown(first)
+		which := i.RaisedAt.In(alerts.ChinaTime).Format("15点04分") + "报的（#" + alerts.Number(first)[4:] + "）。" // two may have one title
+		p.gets("vol-gao", 10*time.Second, "您的回复还没有记下。"+fire+"：回11我去，回12去不了，"+which)
 		p.answered(first, "vol-gao", "")
 		p.answered(second, "vol-gao", "")
 		gao.Send(ownNumber, "１２")

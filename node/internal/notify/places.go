@@ -42,17 +42,16 @@ func (n *Notifier) tellPlacesLocked(a *alarm, now time.Time) {
 		switch {
 		case w.group:
 			notice := n.bell.NoticeOf(a.Incident)
-			n.tellLocked(w, a, groups, n.waveHere(a.Incident, true), 0, now, notice.Title()+"。"+notice.Advice+openPage)
+			n.tellLocked(w, a, groups, alerts.Summons{Wave: n.waveHere(a.Incident, true)}, 0, now, notice.Title()+"。"+notice.Advice+openPage)
 		case w.name == byLoudspeaker && a.Grade == alerts.Grade1 && !a.Raised.Drill && n.unreachedHere(a): // a tone cannot say that it is a drill
-			n.tellLocked(w, a, api.KioskPerson(n.bell.Self.Station), n.waveHere(a.Incident, false), textAfter, now, "")
+			n.tellLocked(w, a, api.KioskPerson(n.bell.Self.Station), alerts.Summons{Wave: n.waveHere(a.Incident, false)}, textAfter, now, "")
 		}
 	}
 }
 
-// tellLocked owes a place a wave once, after a delay. Wave 0 is none.
-func (n *Notifier) tellLocked(w *way, a *alarm, to alerts.PersonID, wave int, after time.Duration, now time.Time, text string) {
-	s := alerts.Summons{Wave: wave}
-	if age := a.age(s, now); wave == 0 || age < after || age >= notifyWithin || n.hasLocked(ladderKey{a.ID, to}, w.name, s) {
+// tellLocked owes a place a summons once, a delay after its wave. Wave 0 is none.
+func (n *Notifier) tellLocked(w *way, a *alarm, to alerts.PersonID, s alerts.Summons, after time.Duration, now time.Time, text string) {
+	if age := a.age(alerts.Summons{Wave: s.Wave}, now); s.Wave == 0 || age < after || age >= notifyWithin || n.hasLocked(ladderKey{a.ID, to}, w.name, s) {
 		return
 	}
 	c := cost{use: forPlace, incident: a.ID, source: a.source}
@@ -89,26 +88,4 @@ func (n *Notifier) waveHere(i *alerts.Incident, township bool) int {
 func (n *Notifier) unreachedHere(a *alarm) bool {
 	reached := n.reachedBy(a.Incident)
 	return slices.ContainsFunc(a.summoned, func(s summoned) bool { return s.who.Home == n.bell.Self.Station && !reached(s) })
-}
-
-// tellDutyNumberLocked tells the police post of an alarm that was raised here and may not have reached it. The message names this
-// station even for a discreet incident: the post has no other way to learn where. No budget holds it back,
-// only a source's share.
-func (n *Notifier) tellDutyNumberLocked(a *alarm, now time.Time) {
-	if a.Station != n.bell.Self.Station || n.numberOf(dutyNumber) == "" {
-		return
-	}
-	recorded := !a.Log[0].Provisional || a.KnownRecorded
-	all := n.bell.County.Stations()
-	if recorded && slices.ContainsFunc(all, func(s api.StationInfo) bool { return s.Alive && n.bell.Trusted(s.ID) }) {
-		return
-	}
-	notice := n.bell.NoticeOf(a.Incident)
-	text, first := notice.Mark+all[0].Name+"联系不上派出所，调度台可能看不到："+notice.What+"。请派人处置。", a.Waves[0].Number
-	if !n.dutyIsLandline() {
-		n.tellLocked(n.way(api.BySMS), a, dutyNumber, first, textAfter/2, now, text)
-	}
-	if (urgent(a.Incident) || n.dutyIsLandline()) && !n.ladders[ladderKey{a.ID, dutyNumber}].awaitsRedial() {
-		n.tellLocked(n.way(api.ByCall), a, dutyNumber, first, textAfter/2, now, spoken.Replace(text))
-	}
 }

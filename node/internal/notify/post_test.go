@@ -85,11 +85,11 @@ func (p *post) start() error {
 		Dir: p.Dir, Settings: p.settings, Peer: peer{p.Cluster}, Bell: p.bell, Presence: p.presence, Monitor: monitor.New(p.Identity.Station, p.Monitor.Log()),
 		OpenModem: func(string) (io.ReadWriteCloser, error) { return p.module.Open() },
 		OpenLine:  p.gateway.open, Voice: p.gateway, Warnings: p.warnings, Recording: p.gateway.recording,
-		PassOn: func(_ context.Context, m lifeline.Message) (string, error) {
+		PassOn: func(_ context.Context, m lifeline.Message) (lifeline.Taken, error) {
 			if m.Way == api.ByCall {
 				p.rings <- m.Number
 			}
-			return "", nil
+			return lifeline.Taken{}, nil
 		},
 	})
 	p.presence.SetNotifier(p.notifier)

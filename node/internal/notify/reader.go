@@ -51,15 +51,8 @@ func (n *Notifier) onText(ctx context.Context, t modem.Text) error {
 	if err != nil || taken && !r.more {
 		return err
 	}
-	heard, err := n.passOn(ctx, s, api.BySMS, textfile.Clean(t.Body))
-	switch {
-	case heard != "":
-		n.mu.Lock()
-		defer n.mu.Unlock()
-		n.textLocked(t.From, heard)
-	case err == nil && !taken:
-		n.askBack(s.number, passedOn)
-	}
+	passed, err := n.passOn(ctx, s, api.BySMS, textfile.Clean(t.Body))
+	n.track(s, api.BySMS, passed, err == nil && !taken)
 	return err
 }
 
@@ -84,8 +77,14 @@ func (n *Notifier) answerWarnings(ctx context.Context, s caller, meant []warning
 func (n *Notifier) onCall(ctx context.Context, from string) string {
 	s := n.callerAt(from)
 	say := n.passOnRing(ctx, s)
-	if say == "" && (s.justCalled || len(s.warned) > 0) {
+	returned := say == "" && (s.justCalled || len(s.warned) > 0)
+	switch cutOff := !n.postIsUp(); {
+	case returned && cutOff:
+		return callReturned + dictated(n.cutOffWords())
+	case returned:
 		return callReturned
+	case say != "" && cutOff:
+		return dictated(n.cutOffWords())
 	}
 	return say
 }
@@ -132,31 +131,33 @@ func (n *Notifier) onLineCall(ctx context.Context, from string) (speech sipline.
 
 // passOnRing is passOn for a call, which cannot be offered again.
 func (n *Notifier) passOnRing(ctx context.Context, s caller) (say string) {
-	say, err := n.passOn(ctx, s, api.ByCall, "")
+	passed, err := n.passOn(ctx, s, api.ByCall, "")
 	if err != nil {
 		n.cfg.Monitor.Dropped(api.ByCall, "failed")
 	}
-	return say
+	n.track(s, api.ByCall, lifeline.Taken{Event: passed.Event, Alarm: passed.Alarm}, false)
+	return passed.Say
 }
 
 // passOn brings a call or words to a desk: as a lifeline's call for help, else on the row of the sender's village in an open
-// warning, else as a missed call. It returns what a lifeline is told.
-func (n *Notifier) passOn(ctx context.Context, s caller, way, words string) (heard string, _ error) {
+// warning, else as a missed call.
+func (n *Notifier) passOn(ctx context.Context, s caller, way, words string) (passed lifeline.Taken, _ error) {
 	forHelp := slices.ContainsFunc(s.people, isLifeline)
 	onRows := len(s.people) > 0 && !forHelp && !s.sealed
 	if onRows {
 		for _, c := range s.people {
-			onRows = n.cfg.Warnings.KeepWords(ctx, c.ID, way, words) && onRows
+			passed.Event = n.cfg.Warnings.KeepWords(ctx, c.ID, way, words)
+			onRows = onRows && !passed.Event.IsZero()
 		}
 	}
 	if onRows {
-		return "", nil
+		return passed, nil
 	}
 	returned := way == api.ByCall && s.justCalled
 	nothingOpen := len(s.warned) == 0 && (s.calledOver || s.called == ladderKey{}) // the duty telephone is asked nothing
 	if returned && nothingOpen && !forHelp {
 		n.cfg.Monitor.Dropped(way, "returned")
-		return "", nil
+		return passed, nil
 	}
 	m := lifeline.Message{Way: way, Number: s.number, Words: words, People: s.people}
 	if len(s.people) > 0 && !s.sealed {

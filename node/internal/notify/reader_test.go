@@ -17,7 +17,10 @@ import (
 // else the words, or "call".
 func (p *post) watchDesk() func(want ...string) []lifeline.Message {
 	passed, onRows := make(chan lifeline.Message, 20), 0
-	p.notifier.cfg.PassOn = func(_ context.Context, m lifeline.Message) (string, error) { passed <- m; return "", nil }
+	p.notifier.cfg.PassOn = func(_ context.Context, m lifeline.Message) (lifeline.Taken, error) {
+		passed <- m
+		return lifeline.Taken{}, nil
+	}
 	return func(want ...string) (messages []lifeline.Message) {
 		p.t.Helper()
 		p.wait(8 * time.Second)

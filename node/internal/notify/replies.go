@@ -3,7 +3,6 @@ package notify
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"go.uber.org/zap"
@@ -83,8 +82,13 @@ func (n *Notifier) answerSummons(ctx context.Context, number string, r reply, st
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	text := l.Title + "：" + reply
+	i, known := n.bell.View.Shown(l.Incident)
+	if cutOff := known && !n.bell.Self.Kind.Trusted() && !n.postKnows(i); cutOff && reply == bell.Going {
+		text += bell.Numbered(i) + n.cutOffWords() // the duty telephone knows it by that number
+	}
 	if reply != "" {
-		n.replyLocked(l, l.Title+"："+reply)
+		n.replyLocked(l, text)
 	}
 	return reply != answerRefused, nil
 }
@@ -111,12 +115,18 @@ func (n *Notifier) meantBy(number string, code int, stored bool) *ladder {
 func (n *Notifier) askBack(number, text string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	n.askBackLocked(number, text)
+}
+
+func (n *Notifier) askBackLocked(number, text string) {
 	open := n.openFor(number, nil)
 	if number == "" || len(open) == 0 {
 		return
 	}
 	for _, l := range open {
-		text += fmt.Sprintf("%s：回%d1我去，回%d2去不了。", l.Title, l.Code, l.Code)
+		if i, known := n.bell.View.Shown(l.Incident); known {
+			text += l.Title + "：" + howToAnswer(l.Code, i)
+		}
 	}
 	n.replyLocked(open[len(open)-1], text)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"regexp"
 	"os"
 	"path/filepath"
 	"slices"
@@ -352,7 +353,8 @@ func TestADutyLandlineIsRungUntilSomebodyPicksUp(t *testing.T) {
 			p.wait(time.Second)
 		}
 		duty.PickUp()
-		if p.wait(notifyWithin); duty.Calls() != 2 || !strings.Contains(fmt.Sprint(duty.Heard()), "联系不上派出所") || len(p.notifier.modemTroubles()) > 0 {
+		said := regexp.MustCompile(`联系不上派出所.*编号[零幺二三四五六七八九]{4}，`)
+		if p.wait(notifyWithin); duty.Calls() != 2 || !said.MatchString(fmt.Sprint(duty.Heard())) || len(p.notifier.modemTroubles()) > 0 {
 			t.Errorf("%d calls said %v, and the box has %v", duty.Calls(), duty.Heard(), p.notifier.modemTroubles())
 		}
 		p.module.SetSpeech(false)

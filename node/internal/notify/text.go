@@ -2,11 +2,14 @@ package notify
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/notify/bell"
 )
 
 const (
@@ -21,6 +24,19 @@ const (
 // spoken takes out the marks that a modem would read aloud or stumble over.
 var spoken = strings.NewReplacer("。（", "，", "【", "", "】", "。", "（", "，", "）", "", "：", "，", "#", "编号")
 
+var (
+	numbers    = regexp.MustCompile(`\d{4,}|110`)
+	digitWords = strings.NewReplacer("0", "零", "1", "幺", "2", "二", "3", "三", "4", "四", "5", "五", "6", "六", "7", "七", "8", "八", "9", "九")
+)
+
+// dictated is spoken for a text with numbers to write down, which a modem would read as amounts.
+func dictated(text string) string {
+	return numbers.ReplaceAllStringFunc(spoken.Replace(text), digitWords.Replace)
+}
+
+// clock writes a time so that a modem can also say it.
+func clock(at time.Time) string { return at.In(alerts.ChinaTime).Format("15点04分") }
+
 // summonsTextLocked returns what a way tells a person.
 func (n *Notifier) summonsTextLocked(way string, i *alerts.Incident, l *ladder, s summoned) string {
 	notice := n.bell.NoticeOf(i).For(s.Summons)
@@ -34,9 +50,14 @@ func (n *Notifier) summonsTextLocked(way string, i *alerts.Incident, l *ladder, 
 	if utf8.RuneCountInString(notice.Advice) <= maxAdvice {
 		head += notice.Advice
 	}
-	code := ""
+	how := "回1我去，回2去不了。"
 	if n.giveCodeLocked(l); len(n.openFor(n.numberOf(l.Person), l)) > 1 {
-		code = fmt.Sprint(l.Code)
+		how = howToAnswer(l.Code, i)
 	}
-	return fmt.Sprintf("%s回%s1我去，回%s2去不了。%s", head, code, code, n.bell.Link(s.who.Subject, i.ID))
+	return head + how + n.bell.Link(s.who.Subject, i.ID)
+}
+
+// howToAnswer is for somebody who has several alarms. Their titles may be the same, so it adds the time and the number.
+func howToAnswer(code int, i *alerts.Incident) string {
+	return fmt.Sprintf("回%d1我去，回%d2去不了，%s报的%s。", code, code, clock(i.ShownRaisedAt()), bell.Numbered(i))
 }

@@ -91,9 +91,16 @@ type Message struct {
 	Person alerts.PersonID
 }
 
-// Take passes a message on to the desk, and returns what to tell a lifeline, or "". After an error a text must be offered again.
+// Taken is what became of a message.
+type Taken struct {
+	Say   string      // what to tell a lifeline once a desk has it; may be empty
+	Event alerts.Hash // that sounds at the desk; zero: nothing does
+	Alarm bool        // the event has raised one
+}
+
+// Take passes a message on to the desk. After an error a text must be offered again.
 // Lifelines with different numbers raise help each: nobody knows which of them it was.
-func (l *Line) Take(ctx context.Context, m Message) (say string, err error) {
+func (l *Line) Take(ctx context.Context, m Message) (taken Taken, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	forHelp := l.ringForHelpLocked
@@ -103,8 +110,8 @@ func (l *Line) Take(ctx context.Context, m Message) (say string, err error) {
 	raised := map[string]bool{}
 	for _, c := range m.People {
 		if c.Lifeline() != "" && !raised[c.Phone] {
-			said, failed := forHelp(ctx, caller{number: c.Phone, forHelp: true}, l.callForHelp(c, m), m)
-			say, err, raised[c.Phone] = cmp.Or(say, said), errors.Join(err, failed), true
+			one, failed := forHelp(ctx, caller{number: c.Phone, forHelp: true}, l.callForHelp(c, m), m)
+			taken, err, raised[c.Phone] = cmp.Or(taken, one), errors.Join(err, failed), true
 		}
 	}
 	who, stranger := caller{number: m.Number}, len(m.People) == 0
@@ -116,48 +123,51 @@ func (l *Line) Take(ctx context.Context, m Message) (say string, err error) {
 		l.monitor.Dropped(m.Way, "repeat")
 	case stranger && !l.admitsStranger(m.Way):
 	case m.Way == api.BySMS:
-		err = l.otherTextLocked(ctx, who, m)
+		taken.Event, err = l.otherTextLocked(ctx, who, m)
 	default:
 		_, err = l.raiseLocked(ctx, who, l.missedCall(m))
 	}
-	return say, err
+	return taken, err
 }
 
-func (l *Line) ringForHelpLocked(ctx context.Context, who caller, report intake.Report, _ Message) (say string, err error) {
+func (l *Line) ringForHelpLocked(ctx context.Context, who caller, report intake.Report, _ Message) (Taken, error) {
+	taken := Taken{Say: heard}
 	switch open := l.openLocked(who); {
 	case open == nil:
-		if _, err := l.raiseLocked(ctx, who, report); err != nil {
-			return "", err
+		raised, err := l.raiseLocked(ctx, who, report)
+		if err != nil {
+			return Taken{}, err
 		}
+		taken.Event, taken.Alarm = raised.Event, true
 	case open.MergeTarget(l.bell.View.Shown).Coming() == 0:
-		l.addLocked(ctx, open, api.ByCall, againNote) // it sounds at the desk; the same words are added only once
+		taken.Event = l.addLocked(ctx, open, api.ByCall, againNote) // it sounds at the desk; the same words are added only once
 	default:
 		l.monitor.Dropped(api.ByCall, "repeat")
 	}
-	return heard, nil
+	return taken, nil
 }
 
-func (l *Line) textForHelpLocked(ctx context.Context, who caller, report intake.Report, m Message) (reply string, err error) {
+func (l *Line) textForHelpLocked(ctx context.Context, who caller, report intake.Report, m Message) (Taken, error) {
 	words := fmt.Sprintf(helpText, m.Words)
-	if i := l.openLocked(who); i == nil || !l.addLocked(ctx, i, api.BySMS, words) {
+	taken := Taken{Event: l.addLocked(ctx, l.openLocked(who), api.BySMS, words)}
+	if taken.Event.IsZero() {
 		report.Note = words + " " + report.Note
 		raised, err := l.raiseLocked(ctx, who, report)
 		if err != nil {
-			return "", err
+			return Taken{}, err
 		}
 		l.news.Remember(raised.Incident, raised.Event, words)
+		taken.Event, taken.Alarm = raised.Event, true
 	}
-	c := l.earlier[who]
-	if c.replied {
-		return "", nil
+	if c := l.earlier[who]; !c.replied {
+		c.replied, taken.Say = true, read
+		l.earlier[who] = c
 	}
-	c.replied = true
-	l.earlier[who] = c
-	return read, nil
+	return taken, nil
 }
 
 // otherTextLocked adds the words as a note even to a new missed call: then they sound at the desk.
-func (l *Line) otherTextLocked(ctx context.Context, who caller, m Message) error {
+func (l *Line) otherTextLocked(ctx context.Context, who caller, m Message) (alerts.Hash, error) {
 	words, sealed := l.wordsOf(ctx, m)
 	who.sealed = sealed
 	report := l.missedCall(m)
@@ -165,16 +175,16 @@ func (l *Line) otherTextLocked(ctx context.Context, who caller, m Message) error
 	if i == nil {
 		raised, err := l.raiseLocked(ctx, who, report)
 		if err != nil {
-			return err
+			return alerts.Hash{}, err
 		}
 		i, _ = l.bell.View.Incident(raised.Incident)
 	}
-	if i != nil && l.addLocked(ctx, i, api.BySMS, words) {
-		return nil
+	if added := l.addLocked(ctx, i, api.BySMS, words); !added.IsZero() {
+		return added, nil
 	}
 	report.Note = words + " " + report.Note
-	_, err := l.raiseLocked(ctx, who, report)
-	return err
+	raised, err := l.raiseLocked(ctx, who, report)
+	return raised.Event, err
 }
 
 // wordsOf returns what a missed call says of a text. Words about a sealed incident go into that one instead. If their writer may
@@ -204,19 +214,22 @@ func notesBy(who alerts.PersonID, i *alerts.Incident) (n int) {
 	return n
 }
 
-// addLocked adds words to an incident in its caller's name, unless it has them. It reports whether it has them now: the
-// county's rules may let no reporter write notes.
-func (l *Line) addLocked(ctx context.Context, i *alerts.Incident, way, words string) bool {
-	if _, same := l.news.Find(i, words); same {
+// addLocked adds words to an incident in its caller's name, unless it has them. It returns the event that has them, or
+// zero: i may be nil, and the county's rules may let no reporter write notes.
+func (l *Line) addLocked(ctx context.Context, i *alerts.Incident, way, words string) alerts.Hash {
+	if i == nil {
+		return alerts.Hash{}
+	}
+	if earlier, same := l.news.Find(i, words); same {
 		l.monitor.Dropped(way, "repeat")
-		return true
+		return earlier
 	}
 	added, err := l.bell.Door.Do(ctx, l.subject(i.RaisedBy), i.ID, "", nil, &alerts.Note{Words: words})
 	if err != nil && !errors.Is(err, api.ErrNotKept) { // that one is shown all the same
-		return false
+		return alerts.Hash{}
 	}
 	l.news.Remember(i.ID, added.Event, words)
-	return true
+	return added.Event
 }
 
 func (l *Line) admitsStranger(way string) bool {

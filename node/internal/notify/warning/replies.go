@@ -47,19 +47,22 @@ func digestOf(events []*alerts.Event) (digest alerts.Hash) {
 
 func replyOf(e *alerts.Event) *alerts.WarningReplied { return e.Body.(*alerts.WarningReplied) }
 
-// KeepWords puts a person's text or call on his village's row of an open warning. way is api.BySMS or api.ByCall. If it returns
-// false, the caller must bring them to a desk in another way.
-func (r *Room) KeepWords(ctx context.Context, who alerts.PersonID, way, text string) (kept bool) {
+// KeepWords puts a person's text or call on his village's row of an open warning. way is api.BySMS or api.ByCall. It returns
+// the event; if that is zero, the caller must bring them to a desk in another way.
+func (r *Room) KeepWords(ctx context.Context, who alerts.PersonID, way, text string) alerts.Hash {
 	b, village := r.rowFor(who, text)
-	if b == nil || b.repliesBy(who, way) >= maxReplies || !r.bell.County.Understands(alerts.FormatReplies) || !r.reachesADesk() {
-		return false
+	if b == nil || b.repliesBy(who, way) >= maxReplies || !r.bell.County.Understands(alerts.FormatReplies) {
+		return alerts.Hash{}
 	}
 	body := &alerts.WarningReplied{Warning: b.Warning, Village: village, Person: who, Way: way, Words: fmt.Sprintf("%.1500s", text)}
 	made, err := r.bell.Door.GovernAfter(ctx, alerts.Subject{}, "", body)
 	if err != nil {
 		r.cfg.Log.Warn("reply to a warning not kept on its roll", zap.String("warning", b.Warning), zap.Error(err))
 	}
-	return err == nil && made.Kept.Safe()
+	if err != nil || !made.Kept.Safe() {
+		return alerts.Hash{}
+	}
+	return made.Event
 }
 
 func (b *book) repliesBy(who alerts.PersonID, way string) (n int) {
@@ -69,10 +72,6 @@ func (b *book) repliesBy(who alerts.PersonID, way string) (n int) {
 		}
 	}
 	return n
-}
-
-func (r *Room) reachesADesk() bool {
-	return r.bell.Self.Kind.Trusted() || slices.ContainsFunc(r.bell.County.Stations(), func(s api.StationInfo) bool { return s.Alive && r.bell.Trusted(s.ID) })
 }
 
 // rowFor returns the open warning and the village under which a person's words belong, or nil. Among his villages, one that the
