@@ -11,7 +11,6 @@ import (
 const (
 	maxEvidence = 20 // items in one event: a set of pictures
 	maxAnswers  = 20 // guided questions of a category: nobody answers more in an emergency
-	maxParties  = 30 // affected parties, each of which is asked for a verdict
 	maxCalls    = 10 // follow-up calls before the caller may give up
 	maxClock    = 365 * 24 * time.Hour
 )

@@ -42,7 +42,7 @@ type TextRef struct {
 
 const (
 	textRefPrefix = "text:"
-	// anyText has mapValue look at all strings, not only at those of a body's fields for free text.
+	// anyText has a textMapper look at all strings, not only at those of a body's fields for free text.
 	anyText Holders = "any"
 )
 

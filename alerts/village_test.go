@@ -42,7 +42,7 @@ func (s *story) offers(who Subject, want bool) {
 	}
 }
 
-// due records the event that a post's station makes by itself, if one is due.
+// dueAfter records the event that a post's station makes by itself, if one is due.
 func (s *story) dueAfter(d time.Duration, want Body) {
 	s.t.Helper()
 	i := s.now()

@@ -104,7 +104,7 @@ func (c *Peer) ReplicateAttachment(ctx context.Context, in alerts.IncidentID, do
 	return nil
 }
 
-// offices are the other stations in the order in which they are asked: first, then posts and centres, then the rest.
+// documentPeers are the other stations in the order in which they are asked: first, then posts and centres, then the rest.
 func (c *Peer) documentPeers(first []alerts.StationID) []documents.Peer {
 	holders := c.holders(first)
 	out := make([]documents.Peer, len(holders))

@@ -235,7 +235,7 @@ func (c *Peer) Survey(ctx context.Context, cell alerts.CellID, survivors []alert
 }
 
 // Recover starts a new epoch of a cell's record from this station's copy; see record.Cell.Recover and, where sig is
-// given, RecoverWith.
+// given, RecoverSigned.
 func (c *Peer) Recover(ctx context.Context, cell alerts.CellID, survivors []alerts.StationID, sig []byte) (err error) {
 	r := c.record(cell)
 	if r == nil {

@@ -315,7 +315,7 @@ func (m *mesh) leader() string {
 	return ""
 }
 
-// heads are the chain heads of the running stations.
+// agreed reports whether the running stations have the same head and state, and nothing pending.
 func (m *mesh) agreed() bool {
 	var first string
 	for _, n := range m.nodes {

@@ -12,7 +12,7 @@ import (
 	"go.uber.org/zap"
 )
 
-// rotten is a disk that has lost a bit of a file, until it is written to.
+// corruptDisk is a disk that has lost a bit of a file, until it is written to.
 type corruptDisk struct {
 	direct
 	at    int64
@@ -34,7 +34,7 @@ func (r *corruptDisk) ReadAt(b []byte, at int64) (int, error) {
 	return n, err
 }
 
-// refreshed runs one whole look and says what it told.
+// refreshAll runs one whole look and says what it told.
 func refreshAll(b *DB) (rewritten int, err error) {
 	b.Refresh(RefreshBytes, func(n int, e error) { rewritten, err = n, e })
 	b.refresh.wg.Wait()

@@ -17,8 +17,6 @@ import (
 
 // liar is a stolen station: it claims to lead and sends its followers forged entries.
 type liar struct {
-	c    *testCluster
-	id   alerts.StationID
 	port *trust.Port
 	fed  atomic.Int32
 }
@@ -27,7 +25,7 @@ type liar struct {
 func (c *testCluster) runLiar(s alerts.StationID, next func(o openRequest, n int) *appendEntries) *liar {
 	c.t.Helper()
 	c.stop(s)
-	l := &liar{c: c, id: s}
+	l := &liar{}
 	ring, err := trust.NewKeyring(c.ids[s].Root, "")
 	if err != nil {
 		c.t.Fatal(err)

@@ -269,7 +269,7 @@ func killAndGoBack(t *testing.T, program string) {
 	s.recordedOnce(voters[0], map[string]time.Time{string(taken.Incident): time.Now()})
 }
 
-// heard returns how many stations a station sees alive.
+// membersSeen returns how many stations a station sees alive.
 func (s *separate) membersSeen(at string) (n int) {
 	for _, m := range s.mesh(at).Members {
 		if m.Alive {

@@ -50,8 +50,6 @@ type Course struct {
 	Ends    string `yaml:"ends"`    // status at the end of the month
 	Because string `yaml:"because"` // why it is still open then
 	Overdue int    `yaml:"overdue"` // how often a station puts it under supervision by its own rule
-
-	name string
 }
 
 // Step is one action in a course, or the name of a tail whose steps follow here.
@@ -229,9 +227,6 @@ func (s *Script) OnePerCourse() *Script {
 func (s *Script) check() error {
 	if s.Title == "" || s.Days < 1 || len(s.Incidents) == 0 {
 		return errors.New("title, days and matters must be given")
-	}
-	for name, c := range s.Courses {
-		c.name = name
 	}
 	for part, players := range s.Cast {
 		for _, p := range players {

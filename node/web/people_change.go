@@ -17,7 +17,6 @@ import (
 
 // registerServer changes people, their access and their security keys, and invites them.
 type registerServer struct {
-	members     Members
 	county      County
 	registry    PeopleRegistry
 	access      *access.Service
@@ -31,7 +30,7 @@ type registerServer struct {
 
 func newRegisterServer(p *parts) *registerServer {
 	return &registerServer{
-		members: p.members, county: p.county, registry: p.registry, access: p.access, passwords: p.passwords, keys: p.keys,
+		county: p.county, registry: p.registry, access: p.access, passwords: p.passwords, keys: p.keys,
 		invitations: p.invitations, registers: p.registers, demo: p.demo, log: p.log,
 	}
 }

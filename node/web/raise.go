@@ -20,7 +20,6 @@ const raiseDoc = "Raises an alert. Answers within 500 ms and says how it is stor
 
 // raiseServer takes alerts.
 type raiseServer struct {
-	members   Members
 	homes     homes
 	county    County
 	incidents Incidents
@@ -31,7 +30,7 @@ type raiseServer struct {
 
 func newRaiseServer(p *parts) *raiseServer {
 	return &raiseServer{
-		members: p.members, homes: p.homes, county: p.county, incidents: p.incidents, intake: p.intake, tracker: p.tracker, attempts: p.attempts,
+		homes: p.homes, county: p.county, incidents: p.incidents, intake: p.intake, tracker: p.tracker, attempts: p.attempts,
 	}
 }
 

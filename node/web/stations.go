@@ -15,14 +15,13 @@ import (
 type stationServer struct {
 	members        Members
 	homes          homes
-	county         County
 	phoneDirectory *phoneDirectory
 	views          *disclose.Views
 	clock          *agreedtime.Clock
 }
 
 func newStationServer(p *parts) *stationServer {
-	return &stationServer{members: p.members, homes: p.homes, county: p.county, phoneDirectory: p.phoneDirectory, views: p.views, clock: agreedtime.New(p.now)}
+	return &stationServer{members: p.members, homes: p.homes, phoneDirectory: p.phoneDirectory, views: p.views, clock: agreedtime.New(p.now)}
 }
 
 func (s *stationServer) routes(r *router) {

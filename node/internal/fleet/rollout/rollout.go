@@ -14,8 +14,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"go.uber.org/zap"
-
 	"hivemesh/alerts"
 	"hivemesh/cluster"
 	"hivemesh/cluster/gossip"
@@ -73,7 +71,6 @@ type Config struct {
 // Upgrader is a station's part in upgrades.
 type Upgrader struct {
 	cfg Config
-	log *zap.Logger
 
 	post        *messenger
 	packages    *packages
@@ -88,7 +85,7 @@ type Upgrader struct {
 // New returns a keeper that does nothing before Start. It must be made before the cluster starts following.
 func New(cfg Config) *Upgrader {
 	log := cfg.Monitor.Log().Named("rollout")
-	u := &Upgrader{cfg: cfg, log: log, post: newMessenger(cfg), packages: newPackages(cfg.Mesh, log), wake: make(chan struct{}, 1)}
+	u := &Upgrader{cfg: cfg, post: newMessenger(cfg), packages: newPackages(cfg.Mesh, log), wake: make(chan struct{}, 1)}
 	u.local = &local{cfg: cfg, log: log, post: u.post, packages: u.packages}
 	u.coordinator = &coordinator{cfg: cfg, log: log, post: u.post}
 	u.troubles.Store(new([]monitor.Trouble))
