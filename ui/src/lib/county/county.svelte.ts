@@ -16,7 +16,6 @@ import type {
   Similar,
   SimilarFound,
   Shown,
-  StationInfo,
   Unit,
 } from '../api/api';
 import { withVillage } from '../geo/gridat';
@@ -28,19 +27,14 @@ import { troubleKind } from '../incident/troubles';
 import { learnNumber } from '../incident/number';
 import { withKnownPlace } from './knownplace';
 import { namedIn, People } from './people.svelte';
+import { Stations, type Getter } from './stations.svelte';
 import { Pages } from '../api/pages.svelte';
 import type { ReadReason } from '../incident/reads';
-import { trustedKinds } from '../session/stationdirectory';
 import { learnCards } from '../../words/cards.svelte';
 import { learnFormer } from '../../words/former.svelte';
-import { stationName } from '../../words/phrases';
 import { learnRoles } from '../../words/roles.svelte';
 import { say } from '../../words/words.svelte';
 import { readJSON, device, writeJSON } from '../browser/storage';
-
-interface Getter {
-  get<T>(path: string): Promise<T>;
-}
 
 /** The delivery status of one alarm: the nearest people, and how many are not listed. */
 export interface DeliveryStatuses {
@@ -60,8 +54,6 @@ const diskRetry = 1_000;
 /** Stands for a name that is on its way from the station. */
 const awaited = '…';
 
-const stationsKey = 'hive.stations';
-const plannedKey = 'hive.planned';
 const tablesKey = 'hive.tables';
 
 /** How long after the list of incidents the frames for a hello have arrived as well, in ms. */
@@ -77,17 +69,9 @@ const batched: ServerFrame['type'][] = ['incident', 'positions', 'board', 'recei
 type Tables = Pick<County, 'categories' | 'skills' | 'grids'>;
 
 /** County is the page's copy of the county's state: updated by frames and requests, read by screens. */
-export class County {
-  station = $state('');
+export class County extends Stations {
   /** The person who is signed in. */
   me = $state('');
-  stations = $state<StationInfo[]>(readJSON(device, stationsKey, []));
-  /** Villages and stations without a box; they can be people's homes. */
-  planned = $state.raw<StationInfo[]>(readJSON(device, plannedKey, []));
-  /** Every village and station, with or without a box. */
-  readonly homes = $derived([...this.stations, ...this.planned]);
-  /** Boxes that have left since `planned` was loaded; their old reports still need a name. */
-  #departed = $state.raw<StationInfo[]>([]);
   readonly basemap = new BaseMap();
   categories = $state<Category[]>([]);
   skills = $state<Coded[]>([]);
@@ -129,33 +113,15 @@ export class County {
   #inherited = new Set<string>();
   /** For each request under way, what frames have said of incidents since it began; null: withdrawn. */
   readonly #overtaking = new Set<Map<string, Shown | null>>();
-  /** How many lists of stations have come by frame. */
-  #stationFrames = 0;
   /** Whether loadAhead has succeeded. */
   #ahead: Promise<boolean> | undefined;
   readonly #frames = new Batch<ServerFrame>((frame) => this.apply(frame));
 
   constructor() {
+    super();
     const kept = readJSON<Tables | null>(device, tablesKey, null);
     if (kept) [this.categories, this.skills, this.grids] = [kept.categories, kept.skills, kept.grids];
     learnCards(this.categories);
-  }
-
-  /** Whether all stations know a data format: then pages may offer what came with it. */
-  knows(format: number): boolean {
-    return this.stations.length > 0 && this.stations.every((s) => (s.format ?? 0) >= format);
-  }
-
-  /** Whether the station that serves this page reaches none of the county's others. */
-  get cutOff(): boolean {
-    const others = this.stations.filter((s) => s.id !== this.station);
-    return others.length > 0 && others.every((s) => !s.alive);
-  }
-
-  /** Whether that station is no police post or centre, and reaches none. It may still reach other villages. */
-  get policeCutOff(): boolean {
-    const posts = this.stations.filter((s) => trustedKinds.includes(s.kind));
-    return posts.length > 0 && posts.every((s) => s.id !== this.station && !s.alive);
   }
 
   /** Applies frames in their order, those of a burst together. */
@@ -199,8 +165,7 @@ export class County {
         void this.people.prepare([...frame.units.map((u) => u.person), ...frame.desks.flatMap((d) => [d.held?.by, d.incoming?.by, ...d.on.map((s) => s.person)])]);
         break;
       case 'stations':
-        this.#stationFrames++;
-        if (frame.stations) this.#setStations(frame.stations);
+        this.receiveStations(frame.stations);
         break;
       case 'roll':
         this.deliveryStatuses.set(frame.incident, { people: frame.people ?? [], more: frame.more ?? 0 });
@@ -235,16 +200,6 @@ export class County {
     this.moves = rules.moves;
     this.grids = grids;
     writeJSON(device, tablesKey, { categories: this.categories, skills: this.skills, grids } satisfies Tables);
-  }
-
-  async loadStations(from: Getter): Promise<void> {
-    const before = this.#stationFrames;
-    const { stations, planned = [] } = await from.get<{ stations: StationInfo[]; planned?: StationInfo[] }>('/v1/stations');
-    // A slow answer may be older than a frame, and no further frame comes until the next change.
-    if (before === this.#stationFrames) this.#setStations(stations);
-    this.planned = planned;
-    if (before === this.#stationFrames) this.#departed = [];
-    writeJSON(device, plannedKey, planned);
   }
 
   /** Loads cells and mesh state for a dispatcher's desk. */
@@ -409,14 +364,6 @@ export class County {
   /** A grid's name; its id if the territory does not have it. Bound, so that it can be passed to placeWords. */
   readonly gridName = (id: string): string => this.#gridNames[id] ?? id;
 
-  stationName(id: string): string {
-    return stationName(this.#departed.length ? [...this.homes, ...this.#departed] : this.homes, id);
-  }
-
-  stationOf(id: string | undefined): StationInfo | undefined {
-    return this.homes.find((s) => s.id === id);
-  }
-
   /** The cells that an incident of this one can be transferred to. */
   otherCells(id: string): Cell[] {
     return this.cells.filter((c) => c.cell !== id);
@@ -424,14 +371,6 @@ export class County {
 
   category(id: string): Category | undefined {
     return this.categories.find((c) => c.id === id);
-  }
-
-  #setStations(stations: StationInfo[]): void {
-    const present = new Set(stations.map((s) => s.id));
-    const left = this.stations.filter((s) => !present.has(s.id));
-    if (left.length) this.#departed = [...left, ...this.#departed];
-    this.stations = stations;
-    writeJSON(device, stationsKey, stations);
   }
 
   #put(shown: Shown): void {
