@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 
 /** The smallest text of each seat, in CSS pixels. */
-export const smallestText = { desk: 14, phone: 17, kiosk: 22 };
+const smallestText = { desk: 14, phone: 17, kiosk: 22 };
 
 /** Runs in the page: why an element cannot be seen whole where it is, or ''. */
 function hiddenBy(element) {

@@ -4,7 +4,7 @@
 export const receipt = (page) => page.locator('section[aria-labelledby=receipt]');
 
 /** Matches the headline of an open alarm that a station has. */
-export const sent = /^(已发出|派出所接手了|连不上派出所)/;
+const sent = /^(已发出|派出所接手了|连不上派出所)/;
 
 const button = (page, name) => receipt(page).getByRole('button', { name, exact: typeof name === 'string' });
 const asked = (page) => receipt(page).getByRole('heading', { level: 3 });

@@ -58,7 +58,7 @@ async function sweep(cache: Cache, fresh: string[]): Promise<void> {
   }
 }
 
-export const isHashed = (path: string): boolean => path.startsWith('/assets/');
+const isHashed = (path: string): boolean => path.startsWith('/assets/');
 
 /** Whether the cached copy is used first: the file cannot have changed, or the page is not drawn before it is loaded. */
 export const copyFirst = (path: string): boolean => isHashed(path) || path === '/theme.js';

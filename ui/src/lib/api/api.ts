@@ -47,7 +47,6 @@ import type {
   ShownSlot,
   ShownSupport,
   ShownTurn,
-  ShownWave,
   SimilarIncident,
   SimilarResponse,
   StationView,
@@ -55,11 +54,11 @@ import type {
   Shown as ShownIncident,
 } from './api.gen';
 
-export type { Action, AlarmFrame, Card, ClientFrame, Description, Dropped, DueView, EventResponse, Evidence, Grant, Grid as GridInfo, HandoverIncident, Kept, Landmark, Outline, Point, ServerFrame, Submitted, TallyView as Tally, Text, Unit } from './api.gen';
+export type { Action, AlarmFrame, Card, ClientFrame, Dropped, DueView, EventResponse, Evidence, Grant, HandoverIncident, Kept, Landmark, Outline, Point, ServerFrame, Submitted, TallyView as Tally, Text, Unit } from './api.gen';
 
-export type { Cost, ShownConversation as Conversation, ShownHandler as Handler, ShownLetter as Letter, ShownProgress as Progress } from './api.gen';
+export type { Cost, ShownConversation as Conversation, ShownHandler as Handler, ShownProgress as Progress } from './api.gen';
 
-export type { SectorOffer, ShownLastSeen as LastSeen, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
+export type { SectorOffer, ShownMessage as Message, ShownSector as Sector, ShownTeam as Team } from './api.gen';
 
 export type { Conclusion, Division } from './api.gen';
 
@@ -67,8 +66,8 @@ export type { ShownCheckIn } from './api.gen';
 
 export type { Review, ReviewsResponse } from './api.gen';
 export type { ChangeAreaRequest, Ledger, NamedArea } from './api.gen';
-export type { DutyVillage, WarningAnswer, WarningAnswerRequest, WarningConflict, WarningDoor, WarningDraft, WarningDuty, WarningForecast, WarningList, WarningMiss, WarningNumbers } from './api.gen';
-export type { WarningNumbersRequest, WarningPerson, WarningReply, WarningReplyStep, WarningRoll, WarningRow, WarningStep, WarningTally, WarningTerms, WarningTotal, WarningView, WarningVillage } from './api.gen';
+export type { DutyVillage, WarningConflict, WarningDoor, WarningDraft, WarningForecast, WarningList, WarningNumbers } from './api.gen';
+export type { WarningNumbersRequest, WarningPerson, WarningReply, WarningReplyStep, WarningRoll, WarningRow, WarningStep, WarningTerms, WarningTotal, WarningView, WarningVillage } from './api.gen';
 export type { HomeCount, NamesResponse, RegisterResponse, StaffingResponse } from './api.gen';
 export type { Bulletin, BulletinItem, ShownProposal as Proposal } from './api.gen';
 export type { ShownLandmark as NearbyLandmark, ShownNearby as Nearby } from './api.gen';
@@ -79,7 +78,6 @@ export type { BoxLog, BoxRestart, BoxStatus, SetBoxDevices } from './api.gen';
 export type { ListChoices, ListHeader, ListPreview, ListProgress, ListQuestion, ListRow, ListWord } from './api.gen';
 export type { NotJoinedPerson, NotJoinedResponse, NotJoinedVillage, SlipsResponse, VoidSlipsResponse } from './api.gen';
 
-export type Answer = ShownAnswer;
 /** A mediator whom a reporter may choose. */
 export type Mediator = MediatorView;
 /** A turn of some of a village's people to take an incident. */
@@ -137,7 +135,7 @@ export type { ConfigLosses, CountyChange, CountyChanges, Loss, UndoPreview, Wait
 export type { TerritoryChoices, TerritoryPreview } from './api.gen';
 export type { Route, SilenceMap, SilentSpot, TestResponse as TestSheet } from './api.gen';
 /** Types for the history page. */
-export type { Figures, Grouping, HistoryIncident, HistoryResponse as HistoryPage, HistoryStep, HistoryStepsResponse as HistorySteps, Report, Spread } from './api.gen';
+export type { Figures, Grouping, HistoryIncident, HistoryResponse as HistoryPage, HistoryStep, HistoryStepsResponse as HistorySteps, Report } from './api.gen';
 export type { MonthVillagesResponse as VillageReport, VillageMonth } from './api.gen';
 /** The response to signing in. GET /v1/session omits the token. */
 export type SessionAnswer = SessionBody & { token: string };
@@ -165,7 +163,6 @@ export type SimilarFound = SimilarResponse;
 export type Status = ShownIncident['status'];
 export type Step = ShownAnswer['step'];
 export type Support = ShownSupport;
-export type Wave = ShownWave;
 
 /** A shared position. */
 export type Position = Omit<PositionView, 'name'> & { place: NonNullable<PositionView['place']>; name?: string | undefined; lag?: number | undefined };

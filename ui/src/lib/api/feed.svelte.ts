@@ -18,12 +18,11 @@ export const homeCheckEvery = 30_000;
  */
 const subprotocols = ['hive.v4', 'hive.v3', 'hive.v2', 'hive.v1'];
 
-/** The station's websocket close codes. */
+/** The station's websocket close codes that a page tells apart. */
 export const closed = {
   slow: 4000,
   sessionEnded: 4001,
   badHello: 4002,
-  tooMany: 4003,
   goingDown: 4004,
 } as const;
 

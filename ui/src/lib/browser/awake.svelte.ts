@@ -21,7 +21,7 @@ export function whenAttended(call: () => void): () => void {
 }
 
 /** Awake keeps a page on duty running: a locked phone and a frozen tab receive no alarm. */
-export class Awake {
+class Awake {
   #screen = $state<Risk>();
   #tab = $state<Risk>();
   #switch = $state<Risk>();

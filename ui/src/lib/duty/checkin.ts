@@ -22,7 +22,7 @@ export interface Remembered {
   missed: boolean;
 }
 
-export type TimerState =
+type TimerState =
   | 'unsent' // no station has it, so it does not run
   | 'running'
   | 'called' // it has run out, and support was called

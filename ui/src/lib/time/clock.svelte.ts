@@ -30,7 +30,7 @@ class Clock {
 
 export const clock = new Clock();
 
-export { timeOf, inputTime } from './times';
+export { timeOf } from './times';
 
 /** Milliseconds from now until at, negative afterwards. Undefined while the time is not known: then a screen shows no age and no time left. */
 export const timeLeft = (at: string | number, now: number): number | undefined => (clock.known ? new Date(at).getTime() - now : undefined);

@@ -12,7 +12,7 @@ export interface Display {
 }
 
 /** Who has a simulated phone, with the entries that the register needs. All of it is invented. */
-export const owners = {
+const owners = {
   volunteer: { person: 'vol-gao', entry: { phone: '19900000001' } },
   elder: { person: 'villager-ren', entry: { phone: '19900000002', lifeline: say('basic.address') } },
 } as const;

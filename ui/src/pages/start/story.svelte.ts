@@ -44,7 +44,7 @@ const at = {
 };
 
 /** The station and address of each screen. */
-export const cast = {
+const cast = {
   kiosk: { station: 'xinzhuang', path: '/kiosk' },
   phone: { station: 'zhangyong', path: '/patrol?person=vol-xu' },
   desk: { station: 'hancun-post', path: '/dispatch?person=disp-li' },

@@ -37,7 +37,6 @@ export const enCheckIn: Record<keyof typeof zhCheckIn, string> = {
   'checkin.missed.by': '{person} has missed a check-in',
   'checkin.fine.by': '{person} said at {time}: I am fine',
   'checkin.fine.own': 'The person said at {time}: I am fine',
-  'checkin.send': '{who} has missed a check-in, and nobody is coming',
   'checkin.tag.fine': 'Said fine',
   'checkin.line.set': 'Checked in; timer set to {n} minutes',
   'checkin.line.ended': 'Checked in; timer ended',

@@ -221,7 +221,6 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'patrol.position.hand': 'Set by hand',
   'patrol.position.keep': 'Leave it',
   'patrol.position.placing': 'Tap the map where you are. The device will no longer be followed.',
-  'patrol.position.shared': 'shared now',
   'patrol.position.follow': "Use the device's position",
   'patrol.position.insecure': 'This page is not a secure connection, so the browser gives no position. Open its https address, or set the position by hand on the first page.',
   'patrol.position.denied': 'Location is not allowed, so nobody knows when you arrive. Allow it in the site settings of the browser, then try again.',
@@ -336,7 +335,6 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'clock.left': '{age} left',
   'clock.over': '{age} over',
 
-  'course.title': 'Handling',
   'course.clocks': 'Time limits',
   'course.lacks': 'Before it can end',
   'course.lacks.step': 'step: {what}',

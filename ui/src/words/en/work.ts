@@ -59,8 +59,6 @@ export const enWork: Record<keyof typeof zhWork, string> = {
   'work.came_up': 'From the village: {why}',
   'work.waits': 'Waiting for an answer from: {who}. It will show here',
   'work.answered': 'The department has answered. Close it if that is so',
-  'work.answered.tag': 'Answered: please look',
-  'work.returned.tag': 'Handed back to you',
   'work.close': '{outcome}: end it',
   'work.unfixed': 'Not done: to the township',
   'refer.by_rules': 'Referred by the rules',

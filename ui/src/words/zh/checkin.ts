@@ -35,7 +35,6 @@ export const zhCheckIn = {
   'checkin.missed.by': '{person} 到点没报平安',
   'checkin.fine.by': '{person} {time} 已报平安',
   'checkin.fine.own': '本人 {time} 已报平安',
-  'checkin.send': '{who}到点没报平安，还没有人去',
   'checkin.tag.fine': '已报平安',
   'checkin.line.set': '报平安，计时 {n} 分钟',
   'checkin.line.ended': '报平安，结束计时',

@@ -220,7 +220,6 @@ export const zhCommon = {
   'patrol.position.hand': '手动设位置',
   'patrol.position.keep': '不改了',
   'patrol.position.placing': '请在地图上点您所在的地方。设备定位会停用。',
-  'patrol.position.shared': '正在共享',
   'patrol.position.follow': '使用设备定位',
   'patrol.position.insecure': '本页不是安全连接，浏览器不给定位。请用 https 地址打开，或在首页手动设位置。',
   'patrol.position.denied': '定位未被允许，别人不知道您几分钟能到。请在浏览器的网站设置里允许位置，再点“使用设备定位”。',
@@ -335,7 +334,6 @@ export const zhCommon = {
   'clock.left': '还有 {age}',
   'clock.over': '已超 {age}',
 
-  'course.title': '办理',
   'course.clocks': '时限',
   'course.lacks': '结束前还缺',
   'course.lacks.step': '步骤：{what}',

@@ -58,8 +58,6 @@ export const zhWork = {
   'work.came_up': '村里转来：{why}',
   'work.waits': '等{who}答复，答复了这里能看到',
   'work.answered': '部门答复了。情况属实就结束',
-  'work.answered.tag': '部门已答复，请您看看',
-  'work.returned.tag': '部门退回了，请您再办',
   'work.close': '{outcome}，结束',
   'work.unfixed': '没办好，交乡镇',
   'refer.by_rules': '按规则自动转交',
