@@ -105,13 +105,14 @@ $(PEERS):
 	printf '%s\n' '#!/bin/sh' 'at=$$(dirname "$$0")' 'LD_LIBRARY_PATH=$$(printf %s: "$$at"/usr/lib/*-linux-* "$$at"/usr/lib/*-linux-*/$@ "$$at"/lib/*-linux-*)$$at exec "$$at"/usr/*bin/$@ "$$@"' >$@; \
 	chmod +x $@
 
-check: ui ## what a contributor runs before a commit: format, vet, staticcheck, types, lint, the order of imports, and that the patches of make mutants apply
+check: ui ## what a contributor runs before a commit: format, vet, staticcheck, types, lint, the order of imports, unused code, words and styles, and that the patches of make mutants apply
 	@bad="$$(gofmt -l $(GO_FILES))"; test -z "$$bad" || { echo "not gofmt-ed:"; echo "$$bad"; exit 1; }
 	GOGC=400 go vet ./...
 	GOGC=400 go run $(STATICCHECK) ./...
 	go test -vet=off -tags nopages ./node/internal/harness/layout ./node/sim/mutants
 	cd ui && npm run --silent check
 	cd ui && npm run --silent lint
+	cd ui && npm run --silent unused
 
 # Two builds of one commit give the same bytes. A release is made with its own VERSION=1.2.3; between releases the commit's time is the last digit.
 # Package and program report the same one.

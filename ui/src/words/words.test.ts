@@ -24,14 +24,6 @@ describe('catalogue', () => {
     for (const key of Object.keys(zh) as (keyof typeof zh)[]) expect(marks(en[key]), key).toEqual(marks(zh[key]));
   });
 
-  it('has no unused keys', () => {
-    const all = Object.values(sources).join('\n');
-    const families = [...all.matchAll(/`([a-z0-9.]+)\.\$\{/g)].map((m) => `${m[1]}.`);
-    const named = ['role.', 'status.', 'stepped.', 'source.', 'level.', 'rating.', 'evidence.', 'clock.', 'task.', 'delivered.', 'notifier.', 'missed.', 'post.', 'why.'];
-    const [quoted, prefixes] = [new Set(all.split("'")), [...families, ...named]];
-    expect(Object.keys(zh).filter((key) => !quoted.has(key) && !prefixes.some((f) => key.startsWith(f)))).toEqual([]);
-  });
-
   it('is the only place with visible text: no Chinese in markup or code', () => {
     // Numerals of grades are shapes; the story, the gallery's people the pinyin table and a village's suffix are data, as is what
     // stations send for missing texts; tab titles are in the pages' HTML.

@@ -25,6 +25,8 @@ type pkg struct {
 	Imports, TestImports, XTestImports []string
 	Deps                               []string // imported directly or not
 	GoFiles, IgnoredGoFiles            []string
+	TestGoFiles, XTestGoFiles          []string
+	Export                             string // the compiled package, with the flag -export
 }
 
 func (p pkg) name() string { return strings.TrimPrefix(p.ImportPath, module) }
@@ -49,8 +51,9 @@ func packages(t *testing.T) []pkg {
 	return slices.Clone(all)
 }
 
-func listPackages(pattern string) ([]pkg, error) {
-	b, err := exec.Command("go", "list", "-json=ImportPath,Dir,Deps,Imports,TestImports,XTestImports,GoFiles,IgnoredGoFiles", pattern).Output()
+func listPackages(args ...string) ([]pkg, error) {
+	const fields = "ImportPath,Dir,Deps,Imports,TestImports,XTestImports,GoFiles,IgnoredGoFiles,TestGoFiles,XTestGoFiles,Export"
+	b, err := exec.Command("go", append([]string{"list", "-json=" + fields}, args...)...).Output()
 	if err != nil {
 		return nil, err
 	}
