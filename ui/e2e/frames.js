@@ -1,6 +1,6 @@
 // Measures the frames a second of a desk without a GPU, without searchers and with 200 who move. It is no test: the figures
 // depend on the machine. After `make build`:
-//   node --experimental-websocket e2e/frames.js [searchers] [seconds for each figure]
+//   node e2e/frames.js [searchers] [seconds for each figure]
 import { randomUUID } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -10,8 +10,6 @@ import { County } from './county.js';
 import { select } from './desk.js';
 import { shot } from './shots.js';
 import { until } from './until.js';
-
-if (!globalThis.WebSocket) throw new Error('this version of Node needs --experimental-websocket');
 
 const [searchers = 200, seconds = 10] = process.argv.slice(2).map(Number);
 const centre = { lon: 116.5, lat: 39.32 };

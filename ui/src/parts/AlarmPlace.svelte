@@ -1,30 +1,24 @@
 <script lang="ts">
   import type { Place } from '../lib/api/api';
   import type { Desk } from '../lib/desk/desk.svelte';
-  import { bearing as toward, distance as far, pointOf } from '../lib/geo/geo';
+  import { bearing, distance, pointOf } from '../lib/geo/geo';
   import { bearingWords, distanceWords, placeWords, stationWords } from '../words/phrases';
   import { say } from '../words/words.svelte';
 
   // A place in words, with distance and direction from this person, and from the nearest station.
-  const {
-    desk,
-    place,
-    distance,
-    bearing,
-  }: { desk: Desk; place: Place; distance?: number | undefined; bearing?: number | undefined } = $props();
+  const { desk, place }: { desk: Desk; place: Place } = $props();
 
   const to = $derived(pointOf(place));
   const me = $derived(desk.own.exact);
-  const metres = $derived(to && me ? far(me, to) : distance);
-  const degrees = $derived(to && me ? toward(me, to) : bearing);
 </script>
 
 <p class="where">
   <strong>{placeWords(place, desk.county.gridName)}</strong>
-  {#if metres !== undefined}
+  {#if to && me}
+    {const metres = $derived(distance(me, to))}
     <span class="figures">
-      {#if degrees !== undefined && metres >= 60}
-        {say('geo.from', { what: say('geo.you'), distance: distanceWords(metres), bearing: bearingWords(degrees) })}
+      {#if metres >= 60}
+        {say('geo.from', { what: say('geo.you'), distance: distanceWords(metres), bearing: bearingWords(bearing(me, to)) })}
       {:else}
         {say('geo.near', { what: say('geo.you') })}
       {/if}

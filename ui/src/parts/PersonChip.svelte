@@ -6,16 +6,15 @@
     name,
     title = '',
     state = 'coming',
-    wide = false,
     children,
-  }: { name: string; /** Their office, before the name. */ title?: string; state?: 'agreed' | 'coming' | 'there' | 'away'; wide?: boolean; children?: Snippet } = $props();
+  }: { name: string; /** Their office, before the name. */ title?: string; state?: 'agreed' | 'coming' | 'there' | 'away'; children?: Snippet } = $props();
 
   const first = $derived(Array.from(name.trim())[0] ?? '');
   /** A longer name, such as a namesake's with role and home, gets a line of its own. */
   const maxBeside = 8;
 </script>
 
-<span class={['chip', state, { wide, long: name.length > maxBeside }]}>
+<span class={['chip', state, { long: name.length > maxBeside }]}>
   <span class="face" aria-hidden="true">{first}</span>
   <span class="name">{title ? `${title} ${name}` : name}</span>
   {#if children}<span class="note">{@render children()}</span>{/if}
@@ -32,9 +31,6 @@
     background: var(--honey-soft);
     color: var(--ink);
     font-weight: 600;
-  }
-  .wide {
-    display: flex;
   }
   .face {
     display: grid;
@@ -53,11 +49,6 @@
   .note {
     color: var(--quiet);
     font-weight: 500;
-  }
-  .wide .note {
-    flex: 1;
-    display: flex;
-    gap: 8px;
   }
   .long {
     flex-wrap: wrap;

@@ -10,12 +10,11 @@
   import { matchesOf, participantsOf, waysOf, type Participant } from './people';
 
   // Who takes part in an incident: a face, the name, and what each does now.
-  const { desk, incident: i, detail, foot }: {
+  const { desk, incident: i, detail }: {
     desk: Desk;
     incident: Shown;
     /** Stands below what a person does, in place of the row's buttons. */
     detail?: Snippet<[Participant]>;
-    foot?: Snippet;
   } = $props();
 
   const phone = $derived(desk.page === 'patrol');
@@ -55,7 +54,6 @@
   {/if}
   {#if wanted > 0}<p class="lacks">{say('phone.wanted', { n: wanted })}</p>{/if}
 </div>
-{@render foot?.()}
 
 <style>
   .frame {
