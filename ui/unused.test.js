@@ -90,12 +90,13 @@ it('every variable of the styles is read', () => {
   none(unused, 'remove these variables');
 });
 
-// ESLint reports a prop that its component does not read. Props that are spread cannot be followed.
+// ESLint reports a prop that its component does not read. It cannot be followed if it is spread, or its component has no tag.
 it('every prop is passed somewhere', () => {
   const unused = code.flatMap(({ file, text }) => {
-    const declared = /let \{([^]*?)\}(?:: [^]*?)? = \$props\(\)/.exec(text)?.[1];
+    const declared = text.includes('$props()') && /[^]*(?:let|const) \{([^]*?)\}(?:: [^]*?)? = \$props\(\)/.exec(text)?.[1];
     const users = joined(code.filter((f) => declared && f.text.includes(`/${basename(file)}'`)));
-    if (!declared || new RegExp(`<${basename(file, '.svelte')} .*\\{\\.\\.\\.`).test(users)) return [];
+    const tags = matches(users, new RegExp(`<${basename(file, '.svelte')}\\b.*`, 'g'));
+    if (tags.length === 0 || tags.some((tag) => tag.includes('{...'))) return [];
     const props = matches(declared.replace(/\(.*?\)|\[.*?\]|\{.*?\}/g, ''), /(?:^|,)\s*(\w+)/g);
     const isPassed = (prop) => prop === 'children' || new RegExp(`bind:${prop}\\b|snippet ${prop}\\(|\\{${prop}\\}|\\s${prop}(=| ?/?>| \\{| [\\w:]+=|$)`, 'm').test(users);
     return props.filter((prop) => !isPassed(prop)).map((prop) => `${file}: ${prop}`);
