@@ -51,8 +51,12 @@ func isHarness(p *types.Package) bool {
 	return isTestSupport(name) || within(name, "node/sim", "node/month", "cluster/memnet", "cluster/faultfs", "node/notifiers/modem/modemsim")
 }
 
+func isImportable(o types.Object) bool {
+	return o.Exported() && o.Pkg().Name() != "main" && !strings.Contains(o.Pkg().Path(), "/internal/")
+}
+
 func mustBeUsed(o types.Object) bool {
-	if o.Pkg() == nil || o.Name() == "_" || o.Exported() && o.Pkg().Name() != "main" && !strings.Contains(o.Pkg().Path(), "/internal/") {
+	if o.Pkg() == nil || o.Name() == "_" || isImportable(o) {
 		return false
 	}
 	switch o := o.(type) {
@@ -114,6 +118,10 @@ func (u uses) note(f *ast.File) {
 	unread := map[ast.Node]bool{}
 	ast.Inspect(f, func(n ast.Node) bool {
 		switch n := n.(type) {
+		case *ast.TypeSpec:
+			if o := u.info.Defs[n.Name]; n.Assign.IsValid() && o != nil && isImportable(o) {
+				u.publish(o.Type())
+			}
 		case *ast.FuncDecl:
 			unread[n.Recv] = true
 		case *ast.AssignStmt:
@@ -182,6 +190,16 @@ func (u uses) read(id *ast.Ident) {
 				u.compare(u.info.Instances[id].TypeArgs.At(k))
 			}
 		}
+	}
+}
+
+// publish notes that other modules can use an internal type's exported methods and fields, through an alias.
+func (u uses) publish(of types.Type) {
+	for m := range types.NewMethodSet(types.NewPointer(of)).Methods() {
+		u.declared[m.Obj().Pos()] = u.declared[m.Obj().Pos()] || m.Obj().Exported()
+	}
+	for _, field := range fieldsOf(of) {
+		u.declared[field.Pos()] = u.declared[field.Pos()] || field.Exported()
 	}
 }
 

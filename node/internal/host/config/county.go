@@ -147,8 +147,16 @@ func (c *County) CheckRoles(rules *alerts.Rules) error {
 	return errors.Join(errs...)
 }
 
-// PlaceWarnings lists entries without a place or with half of one, which would be at 0, 0 in the Gulf of Guinea: an alarm there
-// calls nobody who lives nearby. They are a warning, not a reason to refuse the start.
+// Unplaced lists entries without a place or with half of one, which would be at 0, 0 in the Gulf of Guinea: an alarm there calls nobody
+// who lives nearby. They are a warning, not a reason to refuse the start.
+func (c *County) Unplaced() (out []string) {
+	for _, err := range c.unplaced() {
+		out = append(out, err.Error())
+	}
+	return out
+}
+
+// PlaceWarnings is County.Unplaced in both languages.
 func PlaceWarnings(c *County) (out []alerts.Text) {
 	for _, err := range c.unplaced() {
 		out = append(out, alerts.TextOf(err))
@@ -156,7 +164,7 @@ func PlaceWarnings(c *County) (out []alerts.Text) {
 	return out
 }
 
-// CheckPlaces refuses what PlaceWarnings lists. It is for a new county.
+// CheckPlaces refuses what Unplaced lists. It is for a new county.
 func (c *County) CheckPlaces() error { return errors.Join(c.unplaced()...) }
 
 func (c *County) unplaced() (out []error) {
