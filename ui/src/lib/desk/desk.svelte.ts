@@ -293,6 +293,7 @@ export class Desk {
       case 'welcome':
         this.#welcomed();
         this.session.refused = '';
+        this.session.welcomed(frame.session);
         this.session.resume();
         this.own.welcomed(frame.fixes ?? false);
         if (this.session.authenticated && this.feed.base === window.location.origin) void this.renewal.check();

@@ -322,6 +322,7 @@ export class Session {
     try {
       const answer = await this.#open(there, { card: card.card, challenge: entry.challenge, signature }, this.way === 'kiosk');
       if (this.#card !== card) return; // another person took over meanwhile
+      answer.person.name ||= card.person.name; // names reach a station apart from roles
       this.#renew(card, answer);
       this.#store(this.way, base, answer);
     } catch (e) {
@@ -330,8 +331,15 @@ export class Session {
     }
   }
 
+  /** Takes the name from a station's welcome. A token outlasts reloads, and may have been issued before the station had the name. */
+  welcomed({ id, name }: Person): void {
+    if (!name || this.person?.id !== id || this.person.name) return;
+    this.person = { ...this.person, name };
+    if (this.#card) this.#renew(this.#card, { person: $state.snapshot(this.person) });
+  }
+
   /** The station sends a renewed card and the person's current data. */
-  #renew(card: Card, answer: SessionAnswer): void {
+  #renew(card: Card, answer: Pick<SessionAnswer, 'person' | 'card'>): void {
     const next = { ...card, person: answer.person, card: answer.card ?? card.card };
     this.#card = next;
     void this.cards?.put(next).catch(() => undefined);

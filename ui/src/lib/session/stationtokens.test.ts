@@ -68,6 +68,17 @@ describe('tokens', () => {
   });
 });
 
+it('keeps a name that a station lacks, and learns one that its card lacks', async () => {
+  const [s, card, answers] = [new Session('patrol', undefined, stations()), await cardOf('xu'), fetch];
+  vi.stubGlobal('fetch', async (url: string, o: RequestInit) => new Response((await (await answers(url, o)).text()).replace('"name":"xu"', '"name":""')));
+  s.useCard({ ...card, person: { ...card.person, name: '' } });
+  await s.ensureToken(own);
+  s.welcomed(card.person);
+  expect(s.person?.name).toBe('xu');
+  await s.ensureToken(village);
+  expect(s.person?.name).toBe('xu');
+});
+
 describe('a station with a wrong identity', () => {
   it('receives no signature that is valid at another station', async () => {
     says[village] = 'post'; // it relays the post's challenge
