@@ -164,6 +164,8 @@ inSmallCounty((seats) => {
     await shot(desk, 'whom');
     await desk.getByRole('dialog').getByRole('button', { name: '交给 何春生' }).click();
     await assertPhone(he, 'given', [he.getByText('请您找 6 号片'), button(he, '我找这一片')], {});
+    await he.setViewportSize({ width: 260, height: 563 });
+    await assertFrame(he, 'phone', [he.getByText(description), he.getByText(/^只观察、只报告/), button(he, '我找这一片')]);
     await button(he, '我找这一片').click();
     await desk.getByRole('button', { name: '6 号片 何春生在找' }).waitFor();
 

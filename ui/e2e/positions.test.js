@@ -44,6 +44,11 @@ inSmallCounty((seats) => {
     await chip.getByText('答应去，还没出发').waitFor();
     await shot(phone, 'positions-refused');
     assert.deepEqual(await violations(phone), []);
+    const usual = phone.viewportSize();
+    await phone.setViewportSize({ width: 260, height: 563 });
+    await shot(phone, 'positions-refused');
+    assert.ok((await phone.locator('p', { hasText: '定位未被允许' }).boundingBox()).width > 220, 'in large text the notice is a narrow column');
+    await phone.setViewportSize(usual);
     await press(phone, '出发');
     await chip.getByText('在路上，位置不明').waitFor();
 

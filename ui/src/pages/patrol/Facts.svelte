@@ -13,6 +13,7 @@
   import Unconfirmed from '../../parts/Unconfirmed.svelte';
   import WordsLost from '../../parts/WordsLost.svelte';
   import Written from '../../parts/Written.svelte';
+  import { cardWords } from '../../words/cards.svelte';
   import { say } from '../../words/words.svelte';
   import DescriptionCard from './DescriptionCard.svelte';
   import { endOf } from './ends';
@@ -45,16 +46,17 @@
     <p class="over" role="status"><strong>{i.status === 'merged' && !i.waves.length ? say('phone.merged') : endOf(i.alarm?.ended_by_kind ?? i.status).title}</strong></p>
     {#if into}<button type="button" class="act" onclick={() => select(into.id)}>{say('phone.merged.show')}</button>{/if}
   {:else if !answersProposal(i)}
+    {#if i.chase}<SayFound {task} />{/if}
     <Cautions {desk} incident={i} />
     {#if !task.matter}
       <DescriptionCard {desk} category={i.category} card={i.card} incident={i}>
         {#snippet where()}<DeviceMark of={i} {category} />{whereWords(desk, i.place)}{/snippet}
       </DescriptionCard>
+      {#if !task.roomy && !task.leads}<p class="note quiet">{cardWords(i.card?.dont) || say('card.observe')}</p>{/if}
     {/if}
     <Unconfirmed {desk} incident={i} ringBack={!task.matter} marked={!isSmall(i, category)} />
     {#if i.village_only && !i.mine?.raised}<p class="notice" role="status">{say('place.villageonly')}</p>{/if}
     <WordsLost incident={i} {me} />
-    {#if i.chase}<SayFound {task} />{/if}
     {#if note && !task.matter && !task.searching}<p class="note"><Written text={note} /></p>{/if}
   {/if}
   {#if task.matter && !answersProposal(i)}<MatterCard {task} />{/if}

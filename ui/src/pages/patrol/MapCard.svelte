@@ -20,10 +20,7 @@
   // The map of an alarm, under what this person is doing there. It takes the room that is left, and folds when that is too little.
   const { task, wide }: { task: Task; /** it has the whole screen, and does not fold */ wide: boolean } = $props();
 
-  /** The least height of the card for the lines below the map, in px. */
-  const forFoot = 300;
-
-  const { desk, incident: i, searcher, map, caller, over, room } = $derived(task);
+  const { desk, incident: i, searcher, map, caller, over, roomy } = $derived(task);
   const folded = $derived(!wide && task.cramped);
   const meeting = $derived(i.team?.meeting?.place);
   /** Nobody needs a route beside his own sector, nor the leader one across all sectors. */
@@ -69,7 +66,7 @@
   </div>
   {#if !over && !folded && !map.task}
     {#if map.sectors.length && task.leads}<div class="foot"><SectorFoot {desk} incident={i} {map} /></div>
-    {:else if room >= forFoot}
+    {:else if roomy}
       <div class="foot lines">
         {#if meeting}<p><strong>{say('team.meeting')}</strong> {whereParts(desk, meeting, exactWords(meeting, desk.county)).join(' ')}</p>
         {:else if !i.team?.leader && hasLead(i)}<p>{say('team.leader.none')}</p>{/if}
@@ -88,7 +85,7 @@
       {:else}<div class="list"><People {desk} incident={i} /></div>{/if}
     </Tabs>
   {:else}{@render view()}{/if}
-  {#if !over}<div class="foot"><Covered {desk} incident={i} legend={task.tab === 'map' && room >= forFoot} /></div>{/if}
+  {#if !over}<div class="foot"><Covered {desk} incident={i} legend={task.tab === 'map' && roomy} /></div>{/if}
 </div>
 
 <style>

@@ -35,7 +35,7 @@
     line-height: 1.3;
   }
   p {
-    flex: 1 1 6em;
+    flex: 1 1 12em;
   }
   .doubtful {
     color: var(--stale);

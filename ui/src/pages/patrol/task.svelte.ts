@@ -26,8 +26,8 @@ export type Sheet =
 /** The steps of a response, in their order. */
 export const steps = ['accepted', 'en_route', 'on_scene', 'released'] as const;
 
-/** The least height of the map's card that shows a map, in px. */
-const forMap = 230;
+/** The least height of the map's card that shows a map, and that has lines below it, in px. */
+const [forMap, forFoot] = [230, 300];
 
 /** Task is one person's part in the incident on his phone's screen, and what he has opened there. Create it while a component initialises. */
 export class Task {
@@ -127,6 +127,8 @@ export class Task {
   /** A form needs the room that a matter's messages have otherwise. */
   readonly talksOnScreen = $derived(this.tabbed || (this.matter && !this.forDepartment && !answersProposal(this.incident)));
   readonly cramped = $derived(this.room < forMap);
+  /** The safety line stands below the map. Otherwise it follows the description. */
+  readonly roomy = $derived(this.room >= forFoot);
   /** The one link above the map. Who reads everything has the messages there, and the timer behind 更多; others the other way round. */
   readonly link = $derived.by(() => {
     if (this.matter || this.over || this.cramped || (this.leads && this.searching)) return undefined;

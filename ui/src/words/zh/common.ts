@@ -222,7 +222,7 @@ export const zhCommon = {
   'patrol.position.placing': '请在地图上点您所在的地方。设备定位会停用。',
   'patrol.position.follow': '使用设备定位',
   'patrol.position.insecure': '本页不是安全连接，浏览器不给定位。请用 https 地址打开，或在首页手动设位置。',
-  'patrol.position.denied': '定位未被允许，别人不知道您几分钟能到。请在浏览器的网站设置里允许位置，再点“使用设备定位”。',
+  'patrol.position.denied': '定位未被允许，别人不知道您几分钟能到。请在浏览器的网站设置里允许位置。',
   'patrol.position.unavailable': '手机现在定不了位。请打开手机的定位开关，或走到室外。',
   'patrol.alarm.continues': '还没找到，继续搜寻',
   'patrol.alarm.again': '再次呼叫',
