@@ -143,15 +143,12 @@ func (i *Incident) appendClues(out []Sighting) []Sighting {
 			continue
 		}
 		s := Sighting{
-			Event: l.Event.ID, Seen: b.Seen, At: *b.Place.Point, Radius: min(b.Place.Radius, maxUncertainty), Time: b.SeenAt,
+			Event: l.Event.ID, Seen: b.Seen, At: *b.Place.Point, Radius: min(b.Place.Radius, maxUncertainty), Time: l.seenAt(),
 			Old:     b.SeenAt.Before(i.Log[0].At.Add(-oldAfter)),
 			Heading: b.Heading, Towards: b.Towards, Travel: b.Travel,
 		}
 		if !b.Seen {
 			s.Radius = cmp.Or(b.Searched, defaultSearchRadius)
-		}
-		if s.Time.After(l.At) { // a sighting in the future: the device's clock is fast
-			s.Time = l.At
 		}
 		out = append(out, s)
 	}

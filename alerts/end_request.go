@@ -71,6 +71,18 @@ func (q endRequest) reason() string {
 	return ReasonFound
 }
 
+// sighting returns the clue that says where a find was made, or nil. A phone sends the two together, as separate events.
+func (q endRequest) sighting() *Hash {
+	for k := range slices.Backward(q.in.Log) {
+		l := &q.in.Log[k]
+		together := l.Event.Actor == q.Event.Actor && l.At.Sub(q.At).Abs() < time.Minute
+		if together && l.isSighting() && q.fromField() {
+			return new(l.Event.ID)
+		}
+	}
+	return nil
+}
+
 // belongsTo reports whether p may withdraw the request. A resident's phone and the kiosk of its station speak for one reporter.
 func (q endRequest) belongsTo(p PersonID) bool {
 	reporter := p == q.in.RaisedBy || q.in.RaisedBy.Resident() && p == PersonID(kioskPrefix+q.in.Home())
@@ -163,7 +175,8 @@ func (i *Incident) offersEndAnswer(p PersonID, k Kind) bool {
 // ShownEndRequest is somebody's word that the person was found, or that the incident can be cancelled.
 type ShownEndRequest struct {
 	Event    Hash     `json:"event"`
-	By       PersonID `json:"by,omitempty" doc:"only with full access"`
+	By       PersonID `json:"by,omitempty" doc:"with full access; of a responder's find, for the leader too"`
+	Clue     *Hash    `json:"clue,omitempty" doc:"the sighting that its maker sent with a find; only beside by"`
 	Found    bool     `json:"found,omitempty"`
 	Field    bool     `json:"field,omitempty" doc:"a responder said it, not a reporter"`
 	Declined bool     `json:"declined,omitempty" doc:"the desk has answered that the work goes on"`
@@ -175,7 +188,7 @@ func (i *Incident) shownEndRequests(named bool, fits func(endRequest) bool) []Sh
 	for _, q := range i.endRequests() {
 		s := ShownEndRequest{Event: q.Event.ID, Found: q.reason() == ReasonFound, Field: q.fromField(), Declined: q.declined}
 		if named {
-			s.By = q.Event.Actor
+			s.By, s.Clue = q.Event.Actor, q.sighting()
 		}
 		switch {
 		case !fits(q):

@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -42,6 +43,30 @@ func TestAFindStandsUntilItsMakerOrTheDeskAnswers(t *testing.T) {
 	s.tell(Accepted, "post", "li", &StoodDown{Reason: "天黑了"})
 	if s.now().Found() {
 		t.Error("a declined find is announced at the end")
+	}
+}
+
+// A leader was told to keep searching while a volunteer stood beside the person.
+func TestTheLeaderLearnsWhoSaysFoundAndWhere(t *testing.T) {
+	s := ledSearch(t)
+	seen := func(by PersonID) Hash {
+		return s.tell(Accepted, "village", by, &Clue{Seen: true, SeenAt: s.clock, Place: Place{Words: "桥下"}}).ID
+	}
+	seen("officer")
+	s.clock = s.clock.Add(10 * time.Minute)
+	clue := seen("vol")
+	want := []ShownEndRequest{
+		{Event: s.tell(Accepted, "village", "vol", &FoundReported{}).ID, By: "vol", Clue: &clue, Found: true, Field: true},
+		{Event: s.tell(Accepted, "village", "officer", &FoundReported{}).ID, By: "officer", Found: true, Field: true},
+	}
+	for p, want := range map[PersonID][]ShownEndRequest{"zhang": want, "officer": want, "vol2": nil} {
+		if got := s.shownTo(storySubject(p)).EndRequests; !reflect.DeepEqual(got, want) {
+			t.Errorf("%s is shown %+v, want %+v", p, got, want)
+		}
+	}
+	s.tell(Accepted, "village", "villager", &CancelRequested{Reason: ReasonFound})
+	if got := s.shownTo(storySubject("zhang")).EndRequests; len(got) != len(want) {
+		t.Errorf("a grid leader learns who the reporter is: %+v", got)
 	}
 }
 

@@ -50,8 +50,9 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		i.markClosing(s.Departments, who.Kind)
 	}
 	s.Conversations = r.shownConversations(who, class, i)
-	if s.Chase = r.ChaseOf(i).shown(r.seesTeam(who, class, i), inTeam(who, class, i)); s.Chase != nil {
-		s.LastSeen = r.shownLastSeen(i)
+	if c := r.ChaseOf(i); c != nil {
+		s.Chase, s.LastSeen = c.shown(r.seesTeam(who, class, i), inTeam(who, class, i)), r.shownLastSeen(i)
+		s.Chase.Unplaced = r.unplacedSince(c, i)
 		if !Full(class) {
 			s.Chase.Towards = "" // an officer may have written it
 		}
@@ -97,7 +98,11 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 		if s.Chase != nil {
 			s.Mine.Sightings = r.sightingsBy(who.Person, i)
 		}
-		s.EndRequests = i.shownEndRequests(false, func(q endRequest) bool {
+		leads := s.Team != nil && s.Team.Whole
+		s.EndRequests = i.shownEndRequests(leads, func(q endRequest) bool {
+			if leads && q.fromField() && slices.Contains(r.withPublicMerged(i), q.in) {
+				return true
+			}
 			return q.belongsTo(who.Person) && (q.fromField() || q.in == i && s.Mine.Raised)
 		})
 		if r.asks(who, i) && i.Status.Closed() && (who.Has(courtRole) || len(r.liaisonAnswers(i)) == 0) {

@@ -1,6 +1,9 @@
 package alerts
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // ShownChase is the chase ring as one disclosure class may see it. The public sees the ring, because it decides who
 // is called. Clues are visible only with full access, and their places to the leader. Whoever has accepted also gets the heading.
@@ -21,6 +24,7 @@ type ShownChase struct {
 	Witnessed bool      `json:"witnessed,omitempty" doc:"the reporter saw the person leave"`
 	Way       *WayGiven `json:"way,omitempty" doc:"how and where to the person left; absent: nobody has answered"`
 	Struck    []Hash    `json:"struck,omitempty" doc:"sightings that were struck out; they have no marks"`
+	Unplaced  *Stamp    `json:"unplaced,omitempty" doc:"when the person was last seen, if that sighting has no position and the ring still starts at an earlier one"`
 }
 
 // ShownMark is a sighting or a searched area.
@@ -35,9 +39,6 @@ type ShownMark struct {
 }
 
 func (c *Chase) shown(full, searcher bool) *ShownChase {
-	if c == nil {
-		return nil
-	}
 	s := &ShownChase{
 		From: c.From.At, Event: c.From.Event, Raise: c.From.Raise, At: Stamp(c.From.Time), Radius: c.Radius(c.From.Time), Speed: c.Speed, Travel: c.Travel,
 		TravelKnown: c.TravelKnown, Witnessed: c.witnessed, Way: c.way, Struck: c.struck,
@@ -59,4 +60,25 @@ func (c *Chase) shown(full, searcher bool) *ShownChase {
 		}
 	}
 	return s
+}
+
+// unplacedSince returns the time of the latest sighting without a position, or nil if the ring starts at a later one. Its words are
+// in the team's channel, for those who may read them.
+func (r *Rules) unplacedSince(c *Chase, i *Incident) (at *Stamp) {
+	latest := c.From.Time
+	if c.From.Missed { // any sighting is better than the place where the person was missed
+		latest = time.Time{}
+	}
+	for _, in := range r.withPublicMerged(i) {
+		for k := range in.Log {
+			l := &in.Log[k]
+			if !l.isSighting() || l.Event.Body.(*Clue).Place.Point != nil || slices.Contains(c.struck, l.Event.ID) {
+				continue
+			}
+			if seen := l.seenAt(); seen.After(latest) {
+				latest, at = seen, new(Stamp(seen))
+			}
+		}
+	}
+	return at
 }

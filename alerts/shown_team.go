@@ -165,10 +165,7 @@ func (s *ShownTeam) addChannel(lines []*Line, viewer PersonID, sighting func(*Li
 // clues and of those in a sealed incident. Of the public side only those who answered the alarm are named, so the family is not.
 func (r *Rules) shownSighting(l *Line, full bool, i *Incident) ShownMessage {
 	b, public := l.Event.Body.(*Clue), PublicSide(l.By.Roles)
-	m := ShownMessage{Event: l.Event.ID, Kind: KindClue, At: Stamp(l.At), Provisional: l.Provisional, Place: new(b.Place), SeenAt: new(Stamp(b.SeenAt))}
-	if b.SeenAt.After(l.At) { // the device's clock is fast
-		*m.SeenAt = m.At
-	}
+	m := ShownMessage{Event: l.Event.ID, Kind: KindClue, At: Stamp(l.At), Provisional: l.Provisional, Place: new(b.Place), SeenAt: new(Stamp(l.seenAt()))}
 	if !full && (!public || r.sealedItself(i)) {
 		m.Place.Words = ""
 		return m

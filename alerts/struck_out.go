@@ -1,6 +1,9 @@
 package alerts
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // StruckOut says that a sighting was a mistake. The clue stays in the history, and the ring goes by the others.
 type StruckOut struct {
@@ -20,6 +23,14 @@ func (*StruckOut) apply(*Incident, Line, Ref) {} // Rules.ChaseOf reads it from 
 func (l *Line) isSighting() bool {
 	b, ok := l.Event.Body.(*Clue)
 	return ok && b.Seen && l.Verdict.Accepted()
+}
+
+// seenAt returns the time of a clue. One in the future comes from a device whose clock is fast.
+func (l *Line) seenAt() time.Time {
+	if at := l.Event.Body.(*Clue).SeenAt; !at.After(l.At) {
+		return at
+	}
+	return l.At
 }
 
 // sightingLine returns the sighting that an event made or repeated, or nil.

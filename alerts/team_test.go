@@ -302,6 +302,29 @@ func TestSightingsReachWhoSeesTheTeam(t *testing.T) {
 	}
 }
 
+func TestASightingWithoutAPositionIsTheLatestUntilAnotherFollows(t *testing.T) {
+	s := ledSearch(t)
+	want := func(unplaced bool) {
+		t.Helper()
+		if shown, text := s.teamScreen("vol2", s.now()); (shown.Chase.Unplaced != nil) != unplaced || strings.Contains(text, "老王家") {
+			t.Errorf("a searcher is shown %s", text)
+		}
+	}
+	tell := func(seen bool) Hash {
+		s.clock = s.clock.Add(time.Minute)
+		return s.tell(Accepted, "village", "vol", &Clue{Seen: seen, SeenAt: s.clock, Place: Place{Words: "老王家"}}).ID
+	}
+	tell(false)
+	want(false)
+	mistake := tell(true)
+	want(true)
+	s.tell(Accepted, "village", "vol", &StruckOut{Clue: mistake})
+	want(false)
+	tell(true)
+	s.saw(true, scene, 0)
+	want(false)
+}
+
 func TestAMergeKeepsTheSearchOfBoth(t *testing.T) {
 	for category, want := range map[string]string{"abduction": "1 2 3 1B✓", "domestic": "1 2 3"} {
 		s := ledSearch(t)

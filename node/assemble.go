@@ -307,7 +307,7 @@ func (n *Node) newWeb(accessLog staffLog) {
 		Phones: n.phoneFinder(), Bell: n.pusher, Push: n.pusher, DemoPhones: n.demoPhones, Previews: n.maps,
 		Phrases:  n.phrases,
 		Upgrades: n.rollout,
-		Planned:  n.county.Planned, Replaced: n.county.Replaced, Named: n.people.Named, CountyTitle: n.county.Title(),
+		Planned:  n.county.Planned, Replaced: n.county.Replaced, Named: n.people.Named, Places: places.Of(n.county), CountyTitle: n.county.Title(),
 	}
 	stations := lists.Stations{County: n.county, Registry: n.people, Office: all.Office, Door: n.door}
 	cfg.StationList, cfg.Pairing, cfg.Retirements = stations, n.pairing, n.retirement

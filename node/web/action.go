@@ -46,13 +46,14 @@ type actionServer struct {
 	tracker   eventTracker
 	attempts  *attemptLimits
 	views     *disclose.Views
+	places    alerts.Places
 	now       func() time.Time
 }
 
-func newActionServer(p *parts) *actionServer {
+func newActionServer(p *parts, places alerts.Places) *actionServer {
 	return &actionServer{
 		members: p.members, county: p.county, incidents: p.incidents, submitter: p.submitter, photos: p.photos, intake: p.intake,
-		tracked: p.tracked, tracker: p.tracker, attempts: p.attempts, views: p.views, now: p.now,
+		tracked: p.tracked, tracker: p.tracker, attempts: p.attempts, views: p.views, places: places, now: p.now,
 	}
 }
 

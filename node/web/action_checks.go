@@ -212,12 +212,16 @@ func (s *actionServer) complete(d *action, i *alerts.Incident) error {
 			return err
 		}
 		b.SeenAt = b.SeenAt.UTC().Truncate(time.Millisecond)
+		if b.Seen { // a village's name does not say which part of it was searched
+			s.placeSighting(&b.Place, i)
+		}
 		return locate(&b.Place)
 	case *alerts.LastSeen:
 		if err := s.checkSeenAt(i, "at", b.At); err != nil {
 			return err
 		}
 		b.At = b.At.UTC().Truncate(time.Millisecond)
+		s.placeSighting(b.Place, i)
 		return locate(b.Place)
 	case *alerts.CheckedIn:
 		b.At, b.Began, b.Person = b.At.UTC().Truncate(time.Millisecond), s.now().UTC().Truncate(time.Millisecond), ""
@@ -239,6 +243,22 @@ func (s *actionServer) complete(d *action, i *alerts.Incident) error {
 		return locate(b.Place)
 	}
 	return nil
+}
+
+// placeSighting gives a place in words the position that they name, read like a reporter's answer to where. A landmark comes
+// first, being more exact than its village.
+func (s *actionServer) placeSighting(p *alerts.Place, i *alerts.Incident) {
+	if s.places == nil || p == nil || p.Point != nil || p.Grid != "" {
+		return
+	}
+	here := i.Raised.Place.Grid
+	if _, isLandmark := s.county.Territory().ResolveLandmark(*p, here); isLandmark {
+		return
+	}
+	// Given the incident's point, Find would take the name of its village for that point.
+	if at, _ := s.places.Find(p.Words, alerts.Place{Grid: here}); at.Point != nil {
+		p.Point, p.Radius, p.Grid = at.Point, at.Radius, at.Grid
+	}
 }
 
 // ownPlace returns where somebody says that he is, or nil if his device does not know. His action counts all the same.

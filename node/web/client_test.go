@@ -18,6 +18,7 @@ import (
 
 	"hivemesh/alerts"
 	"hivemesh/node/api"
+	"hivemesh/node/internal/county/places"
 	"hivemesh/node/web/internal/session"
 )
 
@@ -67,7 +68,7 @@ func inTownOf(t *testing.T, demo bool, f func(t *testing.T, v *town)) {
 			if !demo {
 				s.info.URL = "https://" + string(s.info.ID) + ".test" // a proxy terminates TLS
 			}
-			p := &port{server: New(Config{Station: s, Demo: demo, UI: screens(), County: "永清县", Text: v.sendText, Bell: &v.bell, StationHealth: &v.health, Now: v.clock.now, Clock: &v.clock, Colleagues: v.others.at(s.info.ID)}), ln: newPipeListener()}
+			p := &port{server: New(Config{Station: s, Places: places.Of(s), Demo: demo, UI: screens(), County: "永清县", Text: v.sendText, Bell: &v.bell, StationHealth: &v.health, Now: v.clock.now, Clock: &v.clock, Colleagues: v.others.at(s.info.ID)}), ln: newPipeListener()}
 			srv := &http.Server{Handler: p.server.Handler(), ConnContext: func(ctx context.Context, _ net.Conn) context.Context {
 				if p.kiosk.Load() {
 					return ViaKioskListener(ctx)

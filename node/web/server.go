@@ -47,6 +47,8 @@ type Config struct {
 	Numbered func(ctx context.Context, number string) (map[alerts.IncidentID]time.Time, error)
 	// Named finds the people whose names have one alerts.NameKey; nil: all people are searched.
 	Named func(name string) []alerts.Person
+	// Places reads where somebody was seen; nil: words name landmarks only.
+	Places alerts.Places
 
 	DemoPhones DemoPhones // nil: the station has no simulated modem
 	Phrases    Phrases    // what loudspeakers say; nil: nothing can be recorded here
@@ -176,7 +178,7 @@ func New(cfg Config) *Server {
 		newSessionServer(p), newRecoveryServer(p), newPeopleServer(p), newRegisterServer(p), newBellServer(p), newAuditServer(p),
 		newHeldServer(p), newConfigServer(p, cfg.StationList), newMapServer(p), newStationServer(p), newCellServer(p), newRaiseServer(p),
 		newVisitServer(p),
-		newActionServer(p), newIncidentServer(p), newDispatchServer(p), newTeamServer(p), newNearbyServer(p), newCommTestServer(p), newPhotoServer(p),
+		newActionServer(p, cfg.Places), newIncidentServer(p), newDispatchServer(p), newTeamServer(p), newNearbyServer(p), newCommTestServer(p), newPhotoServer(p),
 		newHistoryServer(p), newBoardServer(p), newDutyServer(p), newSilenceServer(p), newSocketServer(p), newPageServer(p),
 		demoPhoneServer{cfg.DemoPhones, cfg.Demo},
 		newTerritoryFileServer(p),

@@ -167,6 +167,10 @@ func (s *fakeStation) Locate(p alerts.Place) (alerts.Place, error) {
 
 func (s *fakeStation) Territory() *alerts.Territory { return testTerritory() }
 
+func (s *fakeStation) Listed() []alerts.ListedStation {
+	return []alerts.ListedStation{{Name: "南石村", Kind: alerts.Village, Place: &alerts.Point{Lon: 116.51, Lat: 39.337}}}
+}
+
 func testTerritory() *alerts.Territory {
 	centre := xinzhuang
 	return alerts.Territory{

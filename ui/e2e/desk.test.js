@@ -183,9 +183,10 @@ test('a missing person is described, reported twice, said to be found by mistake
   await lin.getByLabel('人就在我身边').check();
   await shot(lin, 'with-me');
   await touch(lin.getByRole('dialog'), '发送');
-  await wang.getByText('请继续找：有人说找到了').waitFor();
+  const find = wang.getByRole('main').getByRole('alert').filter({ hasText: /林晓 说找到了\s*位置不明 · 等调度台确认/ });
+  await find.waitFor();
   await touch(lin, '按错了');
-  await wang.getByText('请继续找：有人说找到了').waitFor({ state: 'detached' });
+  await wang.getByText('说找到了').first().waitFor({ state: 'detached' });
   await saysFound(wang);
   await li.getByRole('alert').getByRole('button', { name: /^王强 说找到了/ }).click();
   await shot(li, 'found-said');

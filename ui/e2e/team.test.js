@@ -354,6 +354,21 @@ test('the leader hears of a sighting, has its sector searched again, and speaks 
   await inSight(lin, '都到桥下来');
 });
 
+test('a find in words tells the leader who and where, and the others search on', async () => {
+  await add('vol-xu', { kind: 'clue', seen: true, place: { words: '老槐树下' } });
+  await add('vol-xu', { kind: 'found_reported' });
+  await told(zhang, /徐芳 说找到了\s*老槐树下.*等调度台确认/).waitFor();
+  await (await tab(zhang, '消息')).getByText('现场说找到了').waitFor();
+  for (const page of [zhang, li]) await inSight(page, /\d\d:\d\d 老槐树下（地图上没标）/);
+  await inSight(lin, '请继续找：有人说找到了');
+  await inSight(lin, /最后看到 \d\d:\d\d（地图上没标），此前/);
+  assert.ok(!lin.heard.includes('老槐树下'));
+  await Promise.all(Object.entries({ leader: zhang, searcher: lin, desk: li }).map(([name, page]) => look(page, `find-${name}`, allButColours)));
+  await press(xu, '按错了');
+  await zhang.getByText('说找到了').first().waitFor({ state: 'detached' });
+  await tab(zhang, '地图');
+});
+
 test('a call for support rings for the leader, who goes to help, and for no other searcher', async () => {
   await add('vol-lin', { kind: 'support_requested', place: { lon: 116.5, lat: 39.3235 }, words: '被狗咬了' });
   const call = zhang.getByRole('alertdialog', { name: '同事请求支援' });

@@ -3,6 +3,7 @@
   import { lastOf } from '../lib/browser/last';
   import type { Desk } from '../lib/desk/desk.svelte';
   import { attentionOf, meantFor, understood } from '../lib/talk/channel.svelte';
+  import { isFind } from '../lib/talk/endrequests';
   import { speakerWords } from '../words/channel';
   import { categoryWords } from '../words/phrases';
   import { exactWords } from '../words/spot';
@@ -66,7 +67,7 @@
     <Bar kind={m.kind === 'clue' ? 'order' : 'plain'} role={m.kind === 'clue' ? 'alert' : 'status'}>
       <button type="button" class="plain opens" onclick={() => open(i.id)}>
         <span class="quiet">
-          {about(i)}{say(`channel.by.${m.kind}`, { who: speakerWords(m, me) })}
+          {about(i)}{say(isFind(i, m.event) ? 'ending.said.by' : `channel.by.${m.kind}`, { who: speakerWords(m, me) })}
           {#if m.place && m.words}· {exactWords(m.place, desk.county)}{/if}
           {#if rest.length > 1}· {say('channel.unread', { n: rest.length })}{/if} ›
         </span>

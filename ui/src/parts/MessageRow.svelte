@@ -3,6 +3,7 @@
   import type { Desk } from '../lib/desk/desk.svelte';
   import { isClosed } from '../lib/incident/closed';
   import { may } from '../lib/incident/decisions';
+  import { isFind } from '../lib/talk/endrequests';
   import type { Entry } from '../lib/talk/messages';
   import { clock } from '../lib/time/clock.svelte';
   import { timeOf } from '../lib/time/times';
@@ -34,7 +35,7 @@
     {#if latestOrder}<OrderReceipt {desk} incident={i} />{/if}
   </div>
   <p class="words">
-    {#if m.kind === 'clue'}<strong class="seen">{seenBefore} {say('messages.seen')}</strong>
+    {#if m.kind === 'clue'}<strong class="seen">{seenBefore} {say(isFind(i, m.event) ? 'kind.found_reported' : 'messages.seen')}</strong>
     {:else if m.kind === 'not_here'}<strong>{say('kind.clue.unseen')}</strong>{/if}
     {#each m.facts ?? [] as fact (fact)}<strong class="fact">{fact}</strong>{/each}
     <Written text={m.words} />

@@ -26,6 +26,14 @@ it('says where the ring starts after a sighting, from the nearest landmark that 
   expect(newestWords(search({}), county, now)).toBe('');
 });
 
+it('shows a later sighting that is not on the map, with the place before it for whoever has no words', () => {
+  const [county, unplaced] = [{ gridName: village } as unknown as Gazetteer, '2026-05-02T12:00:00+08:00'];
+  const told = (words?: string): Shown => ({ ...search({ words: '地头' }, { unplaced }), team: { channel: words ? [{ seen_at: unplaced, place: { words } }] : [] } }) as Shown;
+  expect(newestWords(told('老槐树下'), county, now)).toBe('最后看到 12:00 老槐树下（地图上没标）');
+  for (const words of [undefined, '位置不明']) expect(newestWords(told(words), county, now)).toBe('最后看到 12:00（地图上没标），此前 08:00 地头');
+  expect(lastSeenWords(told(), village, now)).toBe('此前看到 08:00 地头');
+});
+
 it('does not write a place without a position on the map', () => {
   expect(ringStartWords(search({ words: '地头' }), village, now)).toBe('08:00 起，从上报处算');
 });

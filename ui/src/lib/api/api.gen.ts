@@ -2067,6 +2067,10 @@ export interface ShownChase {
   told?: boolean;
   towards?: string;
   travel: 'slow_foot' | 'foot' | 'bicycle' | 'e_trike' | 'car';
+  /**
+   * when the person was last seen, if that sighting has no position and the ring still starts at an earlier one
+   */
+  unplaced?: string;
   way?: WayGiven;
   /**
    * the reporter saw the person leave
@@ -2426,9 +2430,13 @@ export interface ShownLine {
 }
 export interface ShownEndRequest {
   /**
-   * only with full access
+   * with full access; of a responder's find, for the leader too
    */
   by?: string;
+  /**
+   * the sighting that its maker sent with a find; only beside by
+   */
+  clue?: string;
   /**
    * the desk has answered that the work goes on
    */

@@ -9,11 +9,11 @@
   import { hourOf } from '../../lib/time/times';
   import Photo from '../../parts/Photo.svelte';
   import Written from '../../parts/Written.svelte';
-  import { spotWords } from '../../words/lastseen';
+  import { sightingWords, spotWords } from '../../words/lastseen';
   import { missingWords, reporterWords, wayWords } from '../../words/phrases';
   import { say } from '../../words/words.svelte';
   import Caller from './Caller.svelte';
-  import { descriptionOf, forPostOf, otherReports, sightingWords } from './facts';
+  import { descriptionOf, forPostOf, otherReports } from './facts';
   import { closingLacks, shortfallWords, type Shortfall } from './shortfall';
 
   // The few facts that the next minute needs: the description, the last sighting, whom to call back, and what lacks.
@@ -25,7 +25,7 @@
   const described = $derived(descriptionOf(i, category).join(say('desk.comma')));
   const news = $derived(additionsOf(i)[0]);
   const seen = $derived(sightingWords(i, desk.county, clock.now));
-  const way = $derived(wayWords({ travel: i.chase?.told ? i.chase.travel : '', heading: i.chase?.heading ?? '' }));
+  const way = $derived(wayWords({ travel: i.chase?.told ? i.chase.travel : '', heading: i.chase?.unplaced ? '' : (i.chase?.heading ?? '') }));
   const others = $derived(otherReports(i, desk.county));
   const lacks = $derived(closed ? '' : shortfallWords(shortfall, i.team?.free ?? 0, desk.county.skills));
   const undone = $derived(closingLacks(i).map((m) => missingWords(m, category)));

@@ -6,9 +6,7 @@ import { descriptionLines } from '../../lib/county/description';
 import { lastOf } from '../../lib/browser/last';
 import { isClosed } from '../../lib/incident/closed';
 import { isFromDevice } from '../../lib/incident/devices';
-import { sinceWords, spotWords } from '../../words/lastseen';
 import { codedWords } from '../../words/phrases';
-import { exactWords } from '../../words/spot';
 import { chosen, type Key } from '../../words/words.svelte';
 import { allMergedInto } from './merged';
 import { isWithDepartment } from './shortfall';
@@ -36,15 +34,6 @@ export function isHurt(i: Shown): boolean {
   const answer = i.description?.answers?.['hurt'] ?? i.told?.['hurt'];
   const said = ({ body = {} }: Line): unknown => body['hurt'] ?? Object.values(body['answers'] ?? {}).includes('hurt');
   return answer ? answer === 'yes' : factsOf(i).some(said);
-}
-
-/** When and where the person was last seen: the latest sighting, or else what the reporter said. Empty if nobody has said it. */
-export function sightingWords({ chase, last_seen: last }: Shown, county: County, now: number): string {
-  if (!chase) return '';
-  const starts = chase.event === last?.event;
-  if (!chase.raise && !starts) return `${sinceWords(chase.at, now)} ${exactWords(chase.from, county)}`;
-  // The ring's time is corrected if the device's clock was fast.
-  return last ? `${sinceWords(starts ? chase.at : last.at, now)} ${last.place ? spotWords(last.place, county.gridName) : ''}`.trim() : '';
 }
 
 /** The reports merged into an incident that have somebody to call back or to ask. */

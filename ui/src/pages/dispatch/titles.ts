@@ -1,6 +1,6 @@
 import type { Shown } from '../../lib/api/api';
 import type { Desk } from '../../lib/desk/desk.svelte';
-import { findsOf } from '../../lib/talk/endrequests';
+import { finderWords, findsOf } from '../../lib/talk/endrequests';
 import { shortNumber } from '../../lib/incident/number';
 import { categoryWords, gridWords, placeWords, stationWords } from '../../words/phrases';
 import { say } from '../../words/words.svelte';
@@ -17,6 +17,6 @@ export function whereWords(desk: Desk, i: Pick<Shown, 'place'>): string {
 
 /** Who says that the person was found. */
 export function foundWords(desk: Desk, i: Shown): string {
-  const who = findsOf(i).map((q) => say(q.field ? 'ending.said.by' : 'same.reporter', { who: desk.county.nameOf(q.by) }));
+  const who = findsOf(i).map((q) => finderWords(desk.county, i, q));
   return [...new Set(who)].join(' · ') || say('desk.found.said');
 }

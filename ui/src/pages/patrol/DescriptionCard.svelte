@@ -4,6 +4,7 @@
   import { clock } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
   import { descriptionLines } from '../../lib/county/description';
+  import { findsOf } from '../../lib/talk/endrequests';
   import Photo from '../../parts/Photo.svelte';
   import { cardWords } from '../../words/cards.svelte';
   import { lastSeenWords, newestWords } from '../../words/lastseen';
@@ -27,14 +28,16 @@
   const lines = $derived(sought && described.length ? described : [what, ...described]);
   const seen = $derived(lastSeenWords(i, desk.county.gridName, clock.now));
   const newest = $derived(newestWords(i, desk.county, clock.now));
-  const saidIt = $derived(i?.end_requests?.some((q) => q.field && !q.declined && (!q.by || q.by === desk.session.person?.id)));
+  /** He has said it himself, or SayFound tells him who has. */
+  const knowsFind = $derived(i && findsOf(i).some((q) => q.field ?? q.by));
   const way = $derived(wayWords(i?.chase?.way));
   /** After a sighting, the direction in which the person left must not read as the one from there. */
   const onwards = $derived.by(() => {
     const chase = i?.chase;
     if (!newest || !chase) return way;
-    const now = wayWords({ travel: chase.told ? chase.travel : (chase.way?.travel ?? ''), heading: chase.heading ?? '' });
-    const left = chase.heading ? '' : wayWords({ heading: chase.way?.heading ?? '' });
+    const heading = chase.unplaced ? '' : (chase.heading ?? '');
+    const now = wayWords({ travel: chase.told ? chase.travel : (chase.way?.travel ?? ''), heading });
+    const left = heading ? '' : wayWords({ heading: chase.way?.heading ?? '' });
     return [now, left && say('way.left', { way: left })].filter(Boolean).join(say('sheet.comma'));
   });
   const photo = $derived(i?.description?.photo ?? card?.photo);
@@ -53,7 +56,7 @@
       {#each lines.slice(1) as words (words)}<p class="quiet">{words}</p>{/each}
     {/if}
     {#if sought && !described.length && !photo}<p class="quiet">{say('phone.undescribed')}</p>{/if}
-    {#if i?.found_said && !saidIt}<p><strong>{say('phone.found.said')}</strong></p>{/if}
+    {#if i?.found_said && !knowsFind}<p><strong>{say('phone.found.said')}</strong></p>{/if}
   </div>
 </section>
 

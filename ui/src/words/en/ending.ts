@@ -18,6 +18,7 @@ export const enEnding: Record<keyof typeof zhEnding, string> = {
   'ending.declined': 'The desk has not ended it; the work goes on.',
   'ending.said.own': 'You reported the person found; the desk will confirm',
   'ending.said.by': '{who} says: found',
+  'ending.unconfirmed': 'the desk will confirm',
   'ending.decline.found': 'Not found, keep searching',
   'ending.decline': 'Do not cancel, go on',
   'ending.with_me.ask': 'Is the person with you now?',

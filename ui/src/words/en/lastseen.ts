@@ -23,6 +23,9 @@ export const enLastSeen: Record<keyof typeof zhLastSeen, string> = {
   'lastseen.time': 'Last seen at',
   'lastseen.place': 'Last seen where',
   'lastseen.said': 'Last seen {time} {place}',
+  'lastseen.newest': 'Last seen {seen}',
+  'lastseen.off_map': '{seen} (not on the map)',
+  'lastseen.off_map.before': '{latest}; before that {start}',
   'lastseen.before': 'Seen earlier {time} {place}',
   'spot.from': '{distance} {bearing} of {what}',
   'spot.on_map': '{village} (see the map)',
@@ -48,5 +51,5 @@ export const enLastSeen: Record<keyof typeof zhLastSeen, string> = {
   'clue.unplaced': 'Place unknown',
   'clue.ask.seen': 'The phone has no position. Where did you see them? A touch sends it',
   'clue.ask.unseen': 'The phone has no position. Where did you look? A touch sends it',
-  'clue.ask.unknown': 'You can send it without a place; it is then not on the map',
+  'clue.ask.unknown': 'Begin with a village or landmark to put it on the map. You can also leave it empty',
 };

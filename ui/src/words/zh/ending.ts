@@ -17,6 +17,7 @@ export const zhEnding = {
   'ending.declined': '调度台答复：还不能结束，继续处理。',
   'ending.said.own': '您说找到了，等调度台确认',
   'ending.said.by': '{who} 说找到了',
+  'ending.unconfirmed': '等调度台确认',
   'ending.decline.found': '没找到，继续找',
   'ending.decline': '不结束，继续处理',
   'ending.with_me.ask': '人现在就在您身边吗？',

@@ -22,6 +22,9 @@ export const zhLastSeen = {
   'lastseen.time': '最后看到的时间',
   'lastseen.place': '最后在哪里看到',
   'lastseen.said': '最后看到 {time} {place}',
+  'lastseen.newest': '最后看到 {seen}',
+  'lastseen.off_map': '{seen}（地图上没标）',
+  'lastseen.off_map.before': '{latest}，此前 {start}',
   'lastseen.before': '此前看到 {time} {place}',
   'spot.from': '{what}往{bearing} {distance}',
   'spot.on_map': '{village}（位置见地图）',
@@ -47,5 +50,5 @@ export const zhLastSeen = {
   'clue.unplaced': '位置不明',
   'clue.ask.seen': '手机不知道您在哪。在哪里看到的？点一下就发送',
   'clue.ask.unseen': '手机不知道您在哪。哪里找过了？点一下就发送',
-  'clue.ask.unknown': '不写也能发送，只是地图上不标',
+  'clue.ask.unknown': '先写村名或地标，地图上才标得出；不写也能发送',
 } as const;
