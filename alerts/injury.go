@@ -12,7 +12,7 @@ func hurt(i *Incident) (told Hash, is bool) {
 	if known := i.Facts.injury; known != nil {
 		return known.told, known.is
 	}
-	if i.Description != nil && i.Description.Answers[askHurt] == answerYes {
+	if ShowsInjury(i) {
 		return i.Facts.described[askHurt].event, true
 	}
 	denied := i.Facts.described[askHurt].answer == answerNo
@@ -52,6 +52,11 @@ func saysHurt(answers map[string]string) (first string) {
 		}
 	}
 	return first
+}
+
+// ShowsInjury reports whether a public answer, which everybody who is called reads on the clue card, says that somebody is hurt.
+func ShowsInjury(i *Incident) bool {
+	return i.Description != nil && i.Description.Answers[askHurt] == answerYes
 }
 
 // Dangerous reports whether an answer says that it is still dangerous at the place of an open alarm.

@@ -114,8 +114,8 @@ func ReleasesElsewhere(to *Incident, who PersonID, step Hash, open []*Incident) 
 	return out
 }
 
-// ReleasesBeforeRestart returns the releases due before an alarm that has ended sounds again: of those who had a part in it, and are
-// coming to another alarm by now. They are not asked again.
+// ReleasesBeforeRestart returns the releases due before an alarm that has ended sounds again: of those who were coming, sent or
+// called by name, and are coming to another alarm by now. They are not asked again.
 func ReleasesBeforeRestart(i *Incident, open []*Incident) (out []Release) {
 	hadPart := map[PersonID]bool{}
 	for _, in := range append([]*Incident{i}, i.MergedIncidents...) {
@@ -123,6 +123,10 @@ func ReleasesBeforeRestart(i *Incident, open []*Incident) (out []Release) {
 			switch b := in.Log[k].Event.Body.(type) {
 			case *Assigned:
 				hadPart[b.Person] = true
+			case *WaveCalled:
+				for _, who := range b.To {
+					hadPart[who] = true
+				}
 			case *Responded:
 				hadPart[in.Log[k].Event.Actor] = Answer{Step: b.Step}.Coming()
 			}

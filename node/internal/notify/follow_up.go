@@ -21,8 +21,11 @@ const (
 	endOwedFor = time.Hour
 	// maxCodes limits the invitations and sign-in codes that wait for the modem.
 	maxCodes = 10
+	// summonedWithin is how soon after an alarm has begun again its summonses are in the queues.
+	summonedWithin = overflowAfter + 2*time.Second
 
-	endKey = "end"
+	endKey    = "end"
+	goesOnKey = "goes on "
 	// correctionKey begins the key of a correction.
 	correctionKey = "corrected "
 )
@@ -47,11 +50,15 @@ func (n *Notifier) followUpLocked(open []*alarm, now time.Time) {
 		if known {
 			ending = n.endingFor(i, l, at)
 		}
+		if ending != "" {
+			l.lastOver = now
+		}
 		switch {
 		case ending == "":
 			l.OverAt, l.PassedOn = time.Time{}, false
 			n.correctLocked(i, l, at)
 			n.settleLocked(i, l)
+			n.takeBackEndLocked(i, l, now)
 		case l.OverAt.IsZero():
 			l.OverAt = now
 			if known {
@@ -92,7 +99,10 @@ func (n *Notifier) endingFor(i *alerts.Incident, l *ladder, at *presence.Whereab
 	if !isPlace(l.Person) {
 		return n.bell.EndingFor(i, at.Locate(n.bell.Listener(l.Person)), l.Alarm)
 	}
-	if !i.MergeTarget(n.bell.View.Shown).AlarmOpen() || l.Person != dutyNumber && len(i.Corrections) > 0 && n.bell.County.Rules().Discreet(i) {
+	switch {
+	case l.Person != dutyNumber && len(i.Corrections) > 0 && n.bell.County.Rules().Discreet(i):
+		return bell.NotNeeded
+	case !i.MergeTarget(n.bell.View.Shown).AlarmOpen():
 		return bell.StoodDown
 	}
 	return ""
@@ -119,13 +129,30 @@ func (n *Notifier) endLocked(e end) (call bool) {
 		if o.Ended = true; !n.isComing(e.ladder) {
 			o.rank = awaited
 		}
-		o.begin = func() { o.Text = n.endText(e) }
+		o.begin = func() { o.Text, st.ToldOver = n.endText(e), e.ending == bell.StoodDown }
 		o.done = func(out outcome) {
 			st.OwesEnd = st.OwesEnd && (out.again() || out.stopped != nil)
 		}
 		n.oweLocked(w, o)
 	}
 	return call
+}
+
+// takeBackEndLocked tells a recipient that an alarm is not over after all, if no new summons does: he may be at another alarm, or
+// not among the first whom a wave takes.
+func (n *Notifier) takeBackEndLocked(i *alerts.Incident, l *ladder, now time.Time) {
+	for name, st := range l.Steps {
+		w := n.way(name)
+		due := st.ToldOver && now.Sub(l.lastOver) > summonedWithin && i.MergeTarget(n.bell.View.Shown).AlarmOpen()
+		if !due || w == nil || slices.ContainsFunc(w.queue, func(o *owed) bool { return o.key.ladderKey == l.ladderKey }) {
+			continue
+		}
+		o := n.followUpText(w, l, goesOnKey)
+		o.rank, o.Key = awaited, fmt.Sprint(goesOnKey, i.NextWave())
+		o.begin = func() { o.Text, st.OwesEnd = n.endText(end{l, i, bell.GoesOn}), true }
+		o.done = func(out outcome) { st.ToldOver = st.ToldOver && (out.again() || out.stopped != nil) }
+		n.oweLocked(w, o)
+	}
 }
 
 // followUpText returns a text that follows a ladder's summons, without its words.

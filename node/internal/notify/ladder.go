@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"hivemesh/alerts"
@@ -30,6 +31,8 @@ type ladder struct {
 	PassedOn bool             `json:"passed_on,omitempty"` // an alike alarm owes him the end; see alike.go
 
 	heldFor alerts.StationID // that station has texted him, and this one will tell him of the end if that one cannot
+	// lastOver is the latest tick at which it was over for him.
+	lastOver time.Time
 }
 
 type ladderKey struct {
@@ -44,6 +47,8 @@ type step struct {
 	At      time.Time `json:"at,omitzero"`       // when it was begun, or went out
 	Support bool      `json:"support,omitempty"` // he was asked for support, and has not been told of its end
 	OwesEnd bool      `json:"owes_end,omitempty"`
+	// ToldOver says that he was written that the alarm has ended, and not since that it goes on.
+	ToldOver bool `json:"told_over,omitempty"`
 	// Inherited says that he was sent no summons of this alarm, but one of an alike alarm that has ended.
 	Inherited bool `json:"inherited,omitempty"`
 	ByLine    bool `json:"by_line,omitempty"` // the call was the line's, not the modem's
@@ -145,6 +150,7 @@ func (n *Notifier) summonsLocked(w *way, a *alarm, who alerts.PersonID, s alerts
 		}
 		st.Summons, st.wave, st.Sent, st.Inherited, st.endsMissed, st.endAgainAt = bell.Key(s), s.Wave, false, false, 0, time.Time{}
 		st.Support, st.ByLine = st.Support || s.Support, w.name == byLine
+		st.ToldOver = st.ToldOver && !strings.Contains(o.Text, string(bell.GoesOn))
 		if !c.further {
 			st.keepPlace(w.name, bell.Key(s))
 		}

@@ -255,7 +255,7 @@ func TestCorrectionsReachTheTelephoneAndTellNoMoreThanIsAllowed(t *testing.T) {
 		p.gets("vol-gao", time.Minute, "【蜂巢报警】事由或地点已更正：附近发生火情（张永村）。https://")
 		p.read["vol-lin"] = len(p.phone("vol-lin").Inbox())
 		correct(&alerts.Corrected{Category: "domestic_violence"})
-		p.gets("vol-gao", time.Minute, "【蜂巢报警】附近发生火情（张永村）：报警已结束")
+		p.gets("vol-gao", time.Minute, "【蜂巢报警】附近发生火情（张永村）：您不用去了。")
 		p.gets("vol-lin", 0, "【蜂巢报警】警情。回1我去")
 		p.desk(in, &alerts.StoodDown{})
 		p.gets("vol-lin", time.Minute, "【蜂巢报警】警情：报警已结束，请返回。")
@@ -316,7 +316,69 @@ func TestAnAlarmThatIsHiddenFromHimEndsForSomebodyWhoWasTexted(t *testing.T) {
 		p.Raise(alerts.Raised{Category: "fire"})
 		p.gets("vol-gao", 20*time.Second, fireText)
 		p.change(api.PersonChange{ID: "vol-gao", Grants: &[]alerts.Grant{{Role: alerts.Reporter}}})
-		p.gets("vol-gao", 10*time.Second, fireOver)
+		p.gets("vol-gao", 10*time.Second, fire+"：您不用去了。")
+	})
+}
+
+// takesBack presses 按错了 for the latest event of a kind.
+func (p *post) takesBack(in alerts.IncidentID, kind alerts.Kind) {
+	p.t.Helper()
+	i, _ := p.View.Shown(in)
+	for _, l := range slices.Backward(i.Log) {
+		if l.Event.Kind == kind {
+			if _, err := p.Door.Do(p.t.Context(), p.Subject("disp-li"), in, "", nil, &alerts.TakenBack{Event: l.Event.ID}); err != nil {
+				p.t.Fatal(err)
+			}
+			return
+		}
+	}
+}
+
+// One of the two may see the alarm without his order, and one may not. Both were once told that it was over.
+func TestWhoWasSentByMistakeIsNotToldThatTheAlarmIsOver(t *testing.T) {
+	for _, role := range []alerts.Grant{{Role: alerts.Volunteer}, {Role: alerts.Mediator}} {
+		atThePost(t, func(p *post) {
+			p.changeAt("zhangyong", api.PersonChange{ID: "far", Name: new("远处的人"), Phone: new("13800000002"), Grants: &[]alerts.Grant{role}})
+			in := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
+			p.desk(in, &alerts.Assigned{Person: "far"})
+			p.gets("far", 30*time.Second, "【蜂巢报警】派你前往：")
+			p.takesBack(in, alerts.KindAssigned)
+			p.gets("far", 10*time.Second, fire+"：您不用去了。")
+		})
+	}
+}
+
+// The same text again would read like a late copy. Somebody who is at another alarm by now is told, but not called.
+func TestWhoWasToldOfAMistakenEndIsToldThatItIsNotOver(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.change(api.PersonChange{ID: "vol-lin", Phone: new("13800000002")})
+		in := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
+		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, To: []alerts.PersonID{"vol-lin"}})
+		p.gets("vol-gao", 30*time.Second, fireText)
+		p.gets("vol-lin", 0, "【蜂巢报警】点名请你：")
+		crash := p.Raise(alerts.Raised{Category: "traffic", Grade: alerts.Grade3})
+		p.Record(roomtest.Box, "vol-gao", in, &alerts.Responded{Step: alerts.KindAccepted})
+		p.Record(roomtest.Box, "vol-lin", crash, &alerts.Responded{Step: alerts.KindAccepted})
+		p.desk(in, &alerts.Cancelled{Reason: "误报"})
+		p.gets("vol-gao", 20*time.Second, fireOver)
+		p.gets("vol-lin", 0, fire+"：这一起已结束")
+
+		p.takesBack(in, alerts.KindCancelled)
+		p.gets("vol-gao", time.Minute, "【蜂巢报警】报警没有结束。附近发生火情（辛屯村）。拨打119")
+		p.gets("vol-lin", 0, fire+"：这一起没有结束（#"+alerts.Number(in)[4:]+"）。您答应前往的另一起")
+		p.desk(in, &alerts.StoodDown{})
+		p.gets("vol-gao", 20*time.Second, fireOver)
+		p.gets("vol-lin", 0, fire+"：这一起已结束")
+	})
+}
+
+func TestATextSaysThatSomebodyIsHurt(t *testing.T) {
+	atThePost(t, func(p *post) {
+		in := p.Raise(alerts.Raised{Category: "traffic", Grade: alerts.Grade2})
+		if _, err := p.Door.Do(p.t.Context(), p.Subject("disp-li"), in, "", nil, &alerts.Described{Answers: map[string]string{"hurt": "yes"}}); err != nil {
+			p.t.Fatal(err)
+		}
+		p.gets("vol-gao", 20*time.Second, "【蜂巢报警】附近出车祸了（辛屯村）。有人受伤。拨打122")
 	})
 }
 

@@ -139,15 +139,19 @@ func Revision(i *alerts.Incident) (revision string) {
 // Ending is why somebody who was summoned is not needed any more, in the words that he is sent.
 type Ending string
 
-// The endings. The empty one is none.
+// The endings. The empty one is none. One may say that an alarm is over only if it is: people pass that on.
 const (
 	StoodDown Ending = "报警已结束，请返回。"
 	Cancelled Ending = "已结束，不用去了。"
+	NotNeeded Ending = "您不用去了。"
 	Enough    Ending = "人手已够，不用去了。"
 	SaidFine  Ending = "本人已报平安。还要不要去，请问派出所。"
 	Settled   Ending = "支援请求已结束，不用去支援了。"
 	Done      Ending = "-" // the work is over, and he is sent nothing
 )
+
+// GoesOn takes back StoodDown.
+const GoesOn Ending = "报警没有结束。"
 
 // EndingFor returns why it is over for a person who was summoned to i, by its alarm or else by an assignment or a call for
 // support. After a merge the other incident decides.
@@ -155,8 +159,13 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 	i = i.MergeTarget(b.View.Shown)
 	_, spare := i.ReleasedAsSurplus(who.Person)
 	mayBeHidden := len(i.Corrections) > 0 || alarm && len(who.Roles) > 0 // by the desk, new rules or a merge
+	rules, over := b.County.Rules(), alarm && !i.AlarmOpen()
 	switch {
-	case alarm && !i.AlarmOpen(), mayBeHidden && b.County.Rules().ClassOf(who.Subject, i) == "":
+	case over && !rules.Discreet(i):
+		return StoodDown
+	case mayBeHidden && rules.ClassOf(who.Subject, i) == "": // he may not learn when a discreet one ends
+		return NotNeeded
+	case over:
 		return StoodDown
 	case i.Status == alerts.StatusCancelled, i.Status == alerts.StatusVoid:
 		return Cancelled
@@ -166,7 +175,7 @@ func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) En
 		return Done
 	case alerts.OrderTakenBack(i, who.Person):
 		if _, called := b.SummonsFor(i, who); !called {
-			return Cancelled
+			return NotNeeded
 		}
 	case !alarm && i.SupportOver() && !slices.ContainsFunc(i.Assigned, func(a alerts.Assignment) bool { return a.Person == who.Person }):
 		if i.AllSaidFine() == nil {
@@ -190,13 +199,14 @@ func (b *Bell) OpenAlarms() []*alerts.Incident {
 // somebody who is on his way to another one, or is still called by one that reads the same, must not be sent home.
 // alarms is the result of OpenAlarms.
 func (b *Bell) EndingWords(e Ending, i *alerts.Incident, who alerts.PersonID, alarms []*alerts.Incident) string {
+	thisOne := map[Ending]string{StoodDown: "这一起已结束", NotNeeded: "这一起您不用去了", GoesOn: "这一起没有结束"}[e]
 	for _, other := range alarms {
-		if e == StoodDown && other.Answers[who].Coming() && other.ID != i.MergeTarget(b.View.Shown).ID {
-			return "这一起已结束" + Numbered(i) + "。您答应前往的另一起" + Numbered(other) + "仍在进行。"
+		if thisOne != "" && other.Answers[who].Coming() && other.ID != i.MergeTarget(b.View.Shown).ID {
+			return thisOne + Numbered(i) + "。您答应前往的另一起" + Numbered(other) + "仍在进行。"
 		}
 	}
-	if other := b.stillOpen(i, who, alarms); other != nil && e == StoodDown {
-		return "这一起已结束" + Numbered(i) + "。另一起" + Numbered(other) + "还没有结束。"
+	if other := b.stillOpen(i, who, alarms); other != nil && thisOne != "" {
+		return thisOne + Numbered(i) + "。另一起" + Numbered(other) + "还没有结束。"
 	}
 	return string(e) + Numbered(i)
 }

@@ -27,6 +27,8 @@ type Notice struct {
 	What   string // and where
 	Danger string // the sentence with which Advice begins where it is dangerous
 	Advice string // what to do and what not, in whole sentences; may be empty
+
+	restart int // the latest wave that sounded the alarm again after an end; 0: none
 }
 
 // Title is how later messages name the incident.
@@ -40,6 +42,11 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 		n.Mark = drillMark
 	case len(i.Waves)+len(i.Support) == 0:
 		n.Mark = taskMark
+	}
+	for _, w := range i.Waves {
+		if w.Continues && i.AlarmOpen() {
+			n.restart = w.Number
+		}
 	}
 	if i.IsTrouble() {
 		card := outage.CardOf(i)
@@ -59,6 +66,9 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 			n.Advice += strings.TrimSuffix(line, "。") + "。"
 		}
 	}
+	if alerts.ShowsInjury(i) {
+		n.Advice = "有人受伤。" + n.Advice
+	}
 	if alerts.Dangerous(i) {
 		n.Danger, n.Advice = keepAway, keepAway+n.Advice
 	}
@@ -71,8 +81,12 @@ func (b *Bell) NoticeOf(i *alerts.Incident) Notice {
 // Numbered names an incident by the last digits of its number, as screens do.
 func Numbered(i *alerts.Incident) string { return "（#" + alerts.Number(i.ID)[4:] + "）" }
 
-// For returns the notice for one summons: its mark tells a person that he himself is meant.
+// For returns the notice for one summons: its mark tells a person that he himself is meant. After an end it says that the alarm
+// is not over: the same words again would be taken for a late copy.
 func (n Notice) For(s alerts.Summons) Notice {
+	if n.restart > 0 && s.Wave >= n.restart && !s.Support {
+		n.Mark += string(GoesOn)
+	}
 	switch {
 	case s.Missed:
 		n.Mark, n.Advice = n.Mark+"同事到点没报平安，请支援：", ""

@@ -32,6 +32,7 @@ type sent struct {
 	latest   string // id of the latest message
 	priority int    // of that summons
 	declined bool   // he has declined since
+	toldOver bool   // he was told since that the alarm has ended
 	anew     string // what tells a summons that rang anew from the first one
 	resting  bool   // the desk was told why he is not rung
 }
@@ -86,7 +87,7 @@ func (p *Pusher) messageLocked(i *alerts.Incident, one *incident, n *news, s *su
 			m.Actions = p.actions(i, s, summons)
 		}
 	case sameSummons, newSummons && !resting:
-		had.support, had.wave = summons.Support, summons.Wave
+		had.support, had.wave, had.toldOver = summons.Support, summons.Wave, false
 		words := p.wordingOf(i, n, summons)
 		m = p.summonsMessage(i, s, summons, words)
 		if anew && key == had.summons {
@@ -155,8 +156,8 @@ func madeIn(i *alerts.Incident, event alerts.Hash) alerts.IncidentID {
 	return i.ID
 }
 
-// laterMessage returns the end, a correction, or the receipt for a button; one without an id if there is none. The first two
-// make a sound only for somebody who may be on his way.
+// laterMessage returns the end, a correction, the receipt for a button, or that the end was a mistake; one without an id if there
+// is none. It makes a sound only for somebody who may be on his way.
 func (p *Pusher) laterMessage(i *alerts.Incident, n *news, s *subscriber, had *sent) (m ntfy.Message) {
 	target := i.MergeTarget(p.bell.View.Shown)
 	ending, answer := p.bell.EndingFor(i, s.who, had.alarm), target.Answers[s.who.Person]
@@ -164,10 +165,13 @@ func (p *Pusher) laterMessage(i *alerts.Incident, n *news, s *subscriber, had *s
 	if answer.Coming() || answer.SentHome() || ending == bell.Enough {
 		m.Priority = popsUp
 	}
+	restarts := slices.DeleteFunc(slices.Clone(target.Waves), func(w alerts.Wave) bool { return !w.Continues })
+	if ending != "" {
+		had.toldOver = ending == bell.StoodDown
+	}
 	switch {
 	case ending == bell.Done:
 	case ending != "":
-		restarts := slices.DeleteFunc(slices.Clone(target.Waves), func(w alerts.Wave) bool { return !w.Continues })
 		m.ID, m.Title = messageID(s.who.Person, i.ID, ending, len(restarts)), had.title
 		m.Text = p.bell.EndingWords(ending, i, s.who.Person, n.alarms())
 	case n.revision != had.revision:
@@ -181,6 +185,9 @@ func (p *Pusher) laterMessage(i *alerts.Incident, n *news, s *subscriber, had *s
 			m.Text, m.Actions = bell.Going, p.viewAction(i, s)
 		}
 		m.Text += "铃声还在响，就把报警那条通知划掉。" + bell.Numbered(i)
+	case had.toldOver && target.AlarmOpen():
+		m.ID, m.Title = messageID(s.who.Person, i.ID, bell.GoesOn, len(restarts)), had.title
+		m.Text = p.bell.EndingWords(bell.GoesOn, i, s.who.Person, n.alarms())
 	}
 	return m
 }

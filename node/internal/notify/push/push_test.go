@@ -158,12 +158,17 @@ func TestAButtonAnswersOneWave(t *testing.T) {
 			t.Errorf("he is on his way, and the end has priority %d", end.Priority)
 		}
 		p.desk(in, &alerts.WaveCalled{Number: 2, Ring: 1000, Continues: true})
-		again := p.shows(fire)[0]
+		again := p.shows("【蜂巢报警】报警没有结束。附近发生火情")[0]
 		p.press(first.Actions[1], http.StatusGone)
 		p.press(again.Actions[1], http.StatusNoContent)
 		p.shows(fire + " 已记下您去不了")
 		p.desk(in, &alerts.StoodDown{})
 		p.shows(fire + " 报警已结束")
+		p.Record(roomtest.Post, "vol-gao", in, &alerts.Responded{Step: alerts.KindReleased, Reason: alerts.ReasonElsewhere})
+		p.desk(in, &alerts.WaveCalled{Number: 3, Ring: 1000, Continues: true})
+		if told := p.shows(fire + " 报警没有结束")[0]; told.Priority != silent {
+			t.Errorf("he has gone to another alarm, and the news has priority %d", told.Priority)
+		}
 	})
 }
 
@@ -281,7 +286,9 @@ func TestACorrectionIsPushedAndTellsNoMoreThanIsAllowed(t *testing.T) {
 		}
 		p.shows("【蜂巢报警】现场还有危险，先别靠近。附近有人病了")
 		correct(&alerts.Corrected{Category: "domestic_violence"})
-		p.shows("【蜂巢报警】附近有人病了、伤了或遇到危险（张永村） 报警已结束")
+		p.shows("【蜂巢报警】附近有人病了、伤了或遇到危险（张永村） 您不用去了")
+		p.desk(in, &alerts.StoodDown{})
+		p.shows() // he may not learn when it ends
 	})
 }
 
