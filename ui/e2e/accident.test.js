@@ -187,7 +187,15 @@ inSmallCounty((seats) => {
     await button(queue(desk), /着火了/).click();
     await button(pane, '按错了').click();
     await button(wang.getByRole('alertdialog'), '我去').waitFor();
+    await wang.getByRole('alertdialog').getByText('报警没有结束').waitFor();
     await pane.getByText('里面有没有人：有').first().waitFor();
+    await (await tab(desk, '人')).getByText('通知过返回，还没重新答复').first().waitFor();
+    assert.equal(await desk.getByText('已离开').count(), 0);
+    await shot(desk, 'fire-undone');
+    await shot(wang, 'fire-undone-phone');
+    await button(wang.getByRole('alertdialog'), '先看看').click();
+    await wang.getByText('通知过返回，还没重新答复').waitFor();
+    await shot(wang, 'fire-undone-page');
 
     for (const kind of ['accepted', 'on_scene']) await all(kind);
     await until(async () => (await (await tab(desk, '人')).getByRole('listitem').filter({ hasText: '到场' }).count()) === 3);

@@ -6,7 +6,7 @@ import { byArrival, minutesLeft } from '../lib/geo/eta';
 import { isClosed } from '../lib/incident/closed';
 import { may } from '../lib/incident/decisions';
 import { policeRoles } from '../lib/session/session.svelte';
-import { reasonWords } from '../words/phrases';
+import { responseWords } from '../words/phrases';
 import { arrivalWords } from '../words/positions';
 import { roleName } from '../words/roles.svelte';
 import { say, sayName } from '../words/words.svelte';
@@ -109,7 +109,7 @@ export function participantsOf(county: County, i: Shown, now: number): Participa
     .map((a): Participant => ({ ...known(a.person), state: 'away', doing: say(isClosed(i) ? 'desk.responder.silent' : 'desk.responder.sent') }));
   const gone = answers
     .filter((a) => a.step === 'declined' || a.step === 'released')
-    .map((a): Participant => ({ ...known(a.person), state: 'away', doing: [sayName('stepped', a.step), a.reason && reasonWords(a.reason)].filter(Boolean).join(' · ') }));
+    .map((a): Participant => ({ ...known(a.person), state: 'away', doing: responseWords(a.step, a.reason, i.alarm.open) }));
   // A viewer without ids could not tell a caller from his row among those who come.
   const all = [...(coming.every((p) => p.person) ? callers : []), ...coming, ...sent, ...gone];
   return all.filter((p, k) => !p.person || all.findIndex((o) => o.person === p.person) === k);

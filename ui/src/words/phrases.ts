@@ -254,6 +254,13 @@ export const declineReasons = ['far', 'busy', 'unable', 'vehicle'] as const;
 /** Reasons for which stations release people automatically. */
 const releaseReasons = ['elsewhere', 'enough', 'over', 'left'] as const;
 
+/** What somebody has answered. Whom a rule has released has not said that he left, so only the reason is given. */
+export function responseWords(step: string, reason: string | undefined, alarmOpen: boolean): string {
+  if (step === 'released' && reason === 'over' && alarmOpen) return say('released.recalled');
+  const byRule = step === 'released' && releaseReasons.some((r) => r === reason);
+  return [!byRule && sayName('stepped', step), reason && reasonWords(reason)].filter(Boolean).join(' · ');
+}
+
 export function reasonWords(reason: string): string {
   const known = declineReasons.find((r) => r === reason);
   const rule = releaseReasons.find((r) => r === reason);

@@ -245,8 +245,17 @@ export class Alarms {
     if (this.#memory.told?.[incident]) this.#memory.told = without(this.#memory.told, (id) => id === incident);
   }
 
+  /** The alarm goes on. It does not ring for somebody who is at another one by now, but his page must not say that it has ended. */
+  #takeBackEnd(incident: string): void {
+    const told = this.ended.find((e) => e.incident === incident && e.kind !== 'released' && e.kind !== 'gone');
+    if (!told) return;
+    this.dismissEnded(told);
+    this.#allowNextEnd(incident);
+  }
+
   #applyIncident(shown: Shown): void {
     for (const call of shown.settled_calls ?? []) this.#stop(shown.id, call);
+    if (shown.alarm?.open && shown.waves?.some((w) => w.continues)) this.#takeBackEnd(shown.id);
     const part = participationOf(shown, this.person());
     const over = this.ringingFor(shown.id)?.order ? isOver(shown, this.person()) : shown.alarm && !shown.alarm.open;
     // A call for support needs no open alarm. It ends with the incident, or when a station sends the end.

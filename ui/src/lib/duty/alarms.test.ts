@@ -82,6 +82,14 @@ describe('alarms', () => {
     expect(a.ringing).toHaveLength(1);
   });
 
+  it('stop showing an end that was taken back, also where the alarm does not ring again', () => {
+    const a = alarms();
+    a.apply({ type: 'stood_down', incident: 'i1', kind: 'cancelled', provisional: false });
+    expect(a.ended).toHaveLength(1);
+    a.apply({ type: 'incident', incident: { id: 'i1', status: 'reported', alarm: { open: true }, waves: [{ number: 2, continues: true }] } } as ServerFrame);
+    expect(a.ended).toEqual([]);
+  });
+
   it('remember heard and unanswered alarms over a reload', () => {
     alarms().apply(frame());
     const after = alarms();

@@ -24,6 +24,12 @@ export function participationOf(i: Shown, person: string | undefined): Participa
   return step ? { step, assigned } : { assigned };
 }
 
+/** Why the person was released; none if he said himself that he has finished. */
+export function releasedFor(i: Shown, person: string | undefined): string | undefined {
+  const answer = i.mine?.step ? i.mine : i.answers?.find((a) => a.person === person);
+  return answer?.step === 'released' ? answer.reason : undefined;
+}
+
 /** What the dispatcher said with the person's latest assignment, as far as the person may read it. */
 export const instructionsOf = (i: Shown, person: string | undefined): string | undefined => i.mine?.instructions ?? lastOf(i.assigned?.filter((a) => a.person === person))?.words;
 

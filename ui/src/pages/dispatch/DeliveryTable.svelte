@@ -51,7 +51,7 @@
             {#if number}<p class="bell figures">{number}</p>{/if}
           </th>
           <td>
-            {stateWords(p)}
+            {stateWords(p, i)}
             <span class="quiet">{besideWords(p).join(' · ')}</span>
             {#if county.people.hasLeft(p.person)}
               <span class="quiet">{say('delivery.left')}</span>

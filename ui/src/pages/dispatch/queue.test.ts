@@ -212,6 +212,7 @@ it('tells somebody who has finished from somebody who declined', () => {
   const i = incident('a', { answers: [done, refused] });
   expect(['wang', 'li'].map((person) => hindranceWords({ person, why: 'declined' } as Candidate, i))).toEqual(['已离开', '已说去不了']);
   expect([wasLeft(i), wasLeft(incident('b', { answers: [refused] }))]).toEqual([true, false]);
+  expect(wasLeft(incident('c', { answers: [{ ...done, reason: 'over' }] }))).toBe(false);
 });
 
 it('lists the latest ending first, for ten minutes and while it can be taken back', () => {

@@ -30,8 +30,8 @@ export function isUnanswered(i: Shown): boolean {
   return hasAlarm(i) && !i.coming;
 }
 
-/** Whether somebody did answer the alarm, and has finished or was released since. */
-export const wasLeft = (i: Shown): boolean => Boolean(i.answers?.some((a) => a.step === 'released'));
+/** Whether somebody did answer the alarm, and has left since. Whoever was only told that it had ended may still be there. */
+export const wasLeft = (i: Shown): boolean => Boolean(i.answers?.some((a) => a.step === 'released' && a.reason !== 'over'));
 
 export const hasAlarm = (i: Shown): boolean => !isClosed(i) && !!i.alarm?.open && !i.held?.alarm;
 

@@ -1,7 +1,9 @@
 import type { Action, DeliveryStatus, Shown } from '../../lib/api/api';
 import { lastOf } from '../../lib/browser/last';
 import type { County } from '../../lib/county/county.svelte';
+import { releasedFor } from '../../lib/incident/participation';
 import { dispatchRoles, has } from '../../lib/session/session.svelte';
+import { responseWords } from '../../words/phrases';
 import { isKey, say, sayName } from '../../words/words.svelte';
 
 /** The ways to ring a telephone, in the order in which they are tried. */
@@ -59,8 +61,8 @@ export function callsByName({ waves }: Pick<Shown, 'waves'>, people: string[]): 
 }
 
 /** A release outranks the answer, and the answer outranks the delivery status. */
-export function stateWords(p: DeliveryStatus): string {
-  return p.answer && p.state !== 'released' ? sayName('stepped', p.answer) : sayName('delivered', p.state);
+export function stateWords(p: DeliveryStatus, i?: Shown): string {
+  return p.answer && p.state !== 'released' ? responseWords(p.answer, i && releasedFor(i, p.person), Boolean(i?.alarm.open)) : sayName('delivered', p.state);
 }
 
 /** The notifier and why the person was missed, unless the bell's steps say the same. */

@@ -39,7 +39,7 @@
 {#if thanks}
   <Bar rank="note">
     <button type="button" class="plain" onclick={() => desk.alarms.dismissEnded(thanks)}>
-      <span class="what"><strong class="fine">{say(thanks.kind === 'police' ? 'phone.end.police' : 'kiosk.ended')}</strong> {endedWords(desk, visit, thanks)} · {say('kiosk.ended.thanks')}</span>
+      <span class="what"><strong class="fine">{say(thanks.kind === 'police' || thanks.kind === 'gone' ? `phone.end.${thanks.kind}` : 'kiosk.ended')}</strong> {endedWords(desk, visit, thanks)} · {say('kiosk.ended.thanks')}</span>
       ✕
     </button>
   </Bar>

@@ -117,6 +117,8 @@
     show(desk, incident);
   }
 
+  /** The person may have been told that the alarm had ended. */
+  const restarted = $derived(i?.alarm.open && i.waves?.some((w) => w.continues));
   /** Why the person is called, if it is not only that they are near. */
   const why = $derived(
     ringing.order ? say(callFor(i, desk.session.person?.id) ? 'support.sent' : small ? 'phone.given' : 'phone.sent') : f.named ? say('escalation.named') : f.skills?.length ? say('escalation.skills', { skills: f.skills.map((s) => codedWords(desk.county.skills, s)).join(' · ') }) : f.repeat ? say('escalation.repeat') : f.continues ? say(i?.chase ? 'patrol.alarm.continues' : 'patrol.alarm.again') : '',
@@ -140,7 +142,7 @@
       <span class="figures">{agoWords(i?.raised_at ?? clock.of(ringing.at), clock.now)}</span>
     </div>
     <p id="alarm-where"><DeviceMark of={i} {category} />{#each whereParts(desk, place) as part, k (k)}{k ? ' · ' : ''}<span class="part">{part}</span>{/each}</p>
-    {#if why}<p><strong>{why}</strong></p>{/if}
+    {#if why}<p><strong>{restarted ? `${say('patrol.alarm.goes_on')} · ${why}` : why}</strong></p>{/if}
   </header>
   <OneBar>
     <LinkBar {desk} />

@@ -11,6 +11,7 @@
   import SectorFoot from '../../team/SectorFoot.svelte';
   import SectorTitle from '../../team/SectorTitle.svelte';
   import { cardWords } from '../../words/cards.svelte';
+  import { responseWords } from '../../words/phrases';
   import { exactWords } from '../../words/spot';
   import { say } from '../../words/words.svelte';
   import { routeTo } from './route.svelte';
@@ -27,7 +28,7 @@
   const arrived = $derived(searcher.nearest ? (metresTo(desk, searcher.nearest) ?? 0) < nearMetres : task.leads && Boolean(i.team?.drawn));
   const route = routeTo(() => desk, () => caller ?? (over || arrived ? undefined : (task.goal ?? i.place)), () => (task.goal ? undefined : i));
   const doing = $derived.by(() => {
-    if (task.step === 'released' && i.mine?.reason === 'enough') return say('phone.end.enough.why');
+    if (task.step === 'released' && task.releasedFor) return task.releasedFor === 'enough' ? say('phone.end.enough.why') : responseWords(task.step, task.releasedFor, i.alarm.open);
     if (task.step) return say(`phone.now.${task.step}`);
     return task.part.assigned ? say('phone.sent') : '';
   });

@@ -4,12 +4,12 @@ import type { Category, DueView, Person, Shown } from '../../lib/api/api';
 import { isOfDepartment, progressWords } from '../../lib/county/delivery';
 import { agoWords } from '../../lib/desk/where';
 import { isClosed } from '../../lib/incident/closed';
-import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
+import { isCommitted, isOver, participationOf, redoOf, referredToMe, releasedFor } from '../../lib/incident/participation';
 import { departmentNews, isAskedOf, openReferrals } from '../../lib/incident/village';
 import { dayOf, daysBetween, hourOf } from '../../lib/time/times';
-import { spanWords } from '../../words/phrases';
+import { responseWords, spanWords } from '../../words/phrases';
 import { askedWords } from '../../words/village';
-import { say, sayName } from '../../words/words.svelte';
+import { say } from '../../words/words.svelte';
 
 /** In the order of the page. */
 export const groups = ['alarms', 'untaken', 'today', 'later', 'waiting', 'asked', 'village', 'ended', 'others'] as const;
@@ -50,7 +50,7 @@ const isAlarm = (i: Shown, category: Category | undefined): boolean => i.alarm.o
 
 function ownWords(i: Shown, who: Person | undefined): string {
   const { step, assigned } = participationOf(i, who?.id);
-  return step ? sayName('stepped', step) : assigned ? say('phone.sent') : '';
+  return step ? responseWords(step, releasedFor(i, who?.id), i.alarm.open) : assigned ? say('phone.sent') : '';
 }
 
 function standingOfAlarm(i: Shown, who: Person | undefined, now: number): Standing {

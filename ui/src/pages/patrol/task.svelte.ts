@@ -6,7 +6,7 @@ import { metresTo, nearMetres } from '../../lib/desk/where';
 import { isComing, ownStep, sentTo } from '../../lib/duty/ownactions';
 import { pointOf } from '../../lib/geo/geo';
 import { isClosed } from '../../lib/incident/closed';
-import { isCommitted, isOver, participationOf, redoOf, referredToMe } from '../../lib/incident/participation';
+import { isCommitted, isOver, participationOf, redoOf, referredToMe, releasedFor } from '../../lib/incident/participation';
 import { openReferrals } from '../../lib/incident/village';
 import { dispatchRoles, has, policeRoles } from '../../lib/session/session.svelte';
 import { hasMessages } from '../../lib/talk/messages';
@@ -58,12 +58,9 @@ export class Task {
   /** His last step, also if it is still on this phone. */
   readonly step = $derived(ownStep(this.desk, this.incident));
   readonly next = $derived(this.step && isComing(this.step) ? steps[steps.findIndex((s) => s === this.step) + 1] : 'accepted');
+  readonly releasedFor = $derived(this.part.step && releasedFor(this.incident, this.me));
   /** He has 需要支援. 办完了 does not say that he has left; a release with a reason does. */
-  readonly mayCall = $derived.by(() => {
-    const { incident: i, step } = this;
-    const left = this.part.step === 'released' && Boolean((i.mine ?? i.answers?.find((a) => a.person === this.me))?.reason);
-    return !this.paperwork && (isComing(step) || (step === 'released' && !left));
-  });
+  readonly mayCall = $derived(!this.paperwork && (isComing(this.step) || (this.step === 'released' && !this.releasedFor)));
   /** His next step is about sectors. */
   readonly searching = $derived.by(() => isComing(this.step) && (this.searcher.busy || leadsSearch(this.desk, this.incident)));
   /** Whoever goes to help is led to the caller. */

@@ -226,6 +226,7 @@ export const enCommon: Record<keyof typeof zhCommon, string> = {
   'patrol.position.denied': 'Location is not allowed, so nobody knows when you arrive. Allow it in the site settings of the browser, then try again.',
   'patrol.position.unavailable': "The phone finds no position. Turn on the phone's location, or go outside.",
   'patrol.alarm.continues': 'not found yet: the search continues',
+  'patrol.alarm.goes_on': 'The alarm is not over',
   'patrol.alarm.again': 'sounds again',
   'patrol.alarm.look': 'See the map',
   'patrol.decline.why': 'Choose why',

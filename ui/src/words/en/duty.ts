@@ -103,5 +103,6 @@ export const duty = {
   'kind.relieved.chosen': 'The chosen mediator {person} has left; the others in the village are asked',
   'unattended.left': 'Whoever had it cannot go on: send somebody else',
   'released.enough': 'enough are coming, need not go',
+  'released.recalled': 'told to go back, and has not answered again',
   'released.over': 'the alarm had ended (noted by the system)',
 };

@@ -225,6 +225,7 @@ export const zhCommon = {
   'patrol.position.denied': '定位未被允许，别人不知道您几分钟能到。请在浏览器的网站设置里允许位置。',
   'patrol.position.unavailable': '手机现在定不了位。请打开手机的定位开关，或走到室外。',
   'patrol.alarm.continues': '还没找到，继续搜寻',
+  'patrol.alarm.goes_on': '报警没有结束',
   'patrol.alarm.again': '再次呼叫',
   'patrol.alarm.look': '看地图',
   'patrol.decline.why': '请选原因',

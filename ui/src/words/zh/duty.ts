@@ -104,5 +104,6 @@ export const duty = {
   'kind.relieved.chosen': '所选调解员 {person} 已离岗，改问村里其他人',
   'unattended.left': '原经办人不能再办，请改派',
   'released.enough': '人手已够，不必前往',
+  'released.recalled': '通知过返回，还没重新答复',
   'released.over': '原报警已结束（系统记录）',
 } as const;
