@@ -264,7 +264,7 @@ inSmallCounty((seats) => {
         await exactly(step).click();
         await exactly(next).waitFor();
         await wang.reload(); // ends the seconds in which the step has 按错了
-        await wang.getByRole('heading', { level: 1 }).click();
+        await wang.locator('h1#incident').click(); // not the heading of the first page, which opens a menu
         await button(wang, /^按错了/).waitFor({ state: 'detached' });
         for (const viewport of [{ width: 260, height: 563 }, narrow.viewport]) {
           await wang.setViewportSize(viewport);
