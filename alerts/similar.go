@@ -26,7 +26,7 @@ type Similar struct {
 	Incident *Incident
 	Metres   float64       // between the two reported places
 	Unsure   float64       // uncertainty of both places together, in metres
-	Apart    time.Duration // time between the two reports, by the leaders' clocks
+	Apart    time.Duration // time between the two reports; see Incident.ShownRaisedAt
 }
 
 // Similar returns the possible duplicates of i, most likely first: close in place and time, of the same category
@@ -36,10 +36,10 @@ func (r *Rules) Similar(i *Incident, among []*Incident) []Similar {
 		return nil
 	}
 	search := r.newSimilarSearch()
-	search.begin(&report{Incident: i})
+	search.begin(newReport(i))
 	for _, o := range among {
 		if r.mayDuplicate(i, o) {
-			search.compare(&report{Incident: o})
+			search.compare(newReport(o))
 		}
 	}
 	return search.found()
@@ -82,7 +82,7 @@ func (s *similarSearch) compare(other *report) {
 	if o.ID == i.ID || a == nil || b == nil || samePress(i, o) || unrelatedCalls(i, o) {
 		return
 	}
-	pair := Similar{Incident: o, Apart: i.Log[0].At.Sub(o.Log[0].At).Abs(), Unsure: i.Raised.Place.Radius + o.Raised.Place.Radius}
+	pair := Similar{Incident: o, Apart: s.of.at.Sub(other.at).Abs(), Unsure: i.Raised.Place.Radius + o.Raised.Place.Radius}
 	searched := r.duringSearch(i, o) || r.duringSearch(o, i)
 	if pair.Apart > r.similarWithin(i, o) && !searched {
 		return
@@ -129,7 +129,7 @@ func (r *Rules) similarWithin(i, o *Incident) time.Duration {
 // the witness, and in other words.
 func (r *Rules) duringSearch(i, search *Incident) bool {
 	a, b := i.Raised.Place, search.Raised.Place
-	if !search.AlarmOpen() || i.Log[0].At.Before(search.Log[0].At) || !r.searches(search) || !r.searches(i) {
+	if !search.AlarmOpen() || i.ShownRaisedAt().Before(search.ShownRaisedAt()) || !r.searches(search) || !r.searches(i) {
 		return false
 	}
 	metres := a.Point.Distance(*b.Point)

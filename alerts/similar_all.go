@@ -55,7 +55,7 @@ func (r *Rules) neighbourhoods(all []*Incident) map[cube][]*neighbourhood {
 		if k < 0 {
 			k, byCube[at] = len(byCube[at]), append(byCube[at], &neighbourhood{})
 		}
-		one := &report{Incident: i}
+		one := newReport(i)
 		reports, byCube[at][k].own = append(reports, one), append(byCube[at][k].own, one)
 	}
 	slices.SortStableFunc(reports, byReportTime)
@@ -72,17 +72,17 @@ func (r *Rules) neighbourhoods(all []*Incident) map[cube][]*neighbourhood {
 	return byCube
 }
 
-func byReportTime(a, b *report) int { return a.Log[0].At.Compare(b.Log[0].At) }
+func byReportTime(a, b *report) int { return a.at.Compare(b.at) }
 
 // compareNearest goes through a list that is ordered by time, from the incident's own time outwards, until time alone rules
 // out the rest. It never rules out an open search.
 func (s *similarSearch) compareNearest(list []*report, searched bool) {
-	at, longest := s.of.Log[0].At, s.rules.similarWithin(s.of.Incident, s.of.Incident)
+	at, longest := s.of.at, s.rules.similarWithin(s.of.Incident, s.of.Incident)
 	apart := func(k int) time.Duration {
 		if k < 0 || k >= len(list) {
 			return math.MaxInt64
 		}
-		return list[k].Log[0].At.Sub(at).Abs()
+		return list[k].at.Sub(at).Abs()
 	}
 	later, _ := slices.BinarySearchFunc(list, s.of, byReportTime)
 	earlier := later - 1

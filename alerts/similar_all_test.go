@@ -16,7 +16,7 @@ func plainSimilar(r *Rules, i *Incident, among []*Incident) (out []Similar) {
 		if o == i || i.Status.Closed() || !r.mayDuplicate(i, o) || a == nil || b == nil {
 			continue
 		}
-		s := Similar{o, a.Distance(*b), i.Raised.Place.Radius + o.Raised.Place.Radius, i.Log[0].At.Sub(o.Log[0].At).Abs()}
+		s := Similar{o, a.Distance(*b), i.Raised.Place.Radius + o.Raised.Place.Radius, i.ShownRaisedAt().Sub(o.ShownRaisedAt()).Abs()}
 		if s.Apart <= r.similarWithin(i, o) && r.likely(i, s, func() (bool, bool) { return plainWords(i.Raised.Note, o.Raised.Note) }) {
 			out = append(out, s)
 		}

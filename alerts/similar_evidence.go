@@ -60,8 +60,11 @@ func bothLocated(a, b Raised) bool {
 // report is an incident in a search for duplicates.
 type report struct {
 	*Incident
-	terms []int // of its note, by their numbers in the wordIndex; nil until they are needed
+	at    time.Time // when it was made: what a cut-off station has held is recorded all at once
+	terms []int     // of its note, by their numbers in the wordIndex; nil until they are needed
 }
+
+func newReport(i *Incident) *report { return &report{Incident: i, at: i.ShownRaisedAt()} }
 
 // wordIndex numbers the terms of notes, so that a search splits each note only once.
 type wordIndex struct {

@@ -1,6 +1,7 @@
 package alerts
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -77,6 +78,30 @@ func TestWhatMayBeOneMatter(t *testing.T) {
 	far, _ = s.state.Incident(inc2)
 	if got := s.rules.Similar(s.now(), []*Incident{far}); got != nil {
 		t.Errorf("proposed although it is over: %v", got)
+	}
+}
+
+// Reports that a cut-off box had held for long were proposed as one, "0 seconds apart", because they were recorded together.
+func TestReportsAreApartByWhenTheyWereMade(t *testing.T) {
+	r := testRules()
+	for waited, want := range map[time.Duration][]time.Duration{
+		3 * time.Minute:       {3 * time.Minute},
+		100 * time.Hour:       nil,
+		3650 * 24 * time.Hour: {0}, // a wrong clock
+	} {
+		held, fresh := reportAt(1, "hazard", "河边水进屋了", 0, 0, 0), reportAt(2, "hazard", "河边水进屋了", 0, 0, 0)
+		held.RaisedAt = held.Log[0].At.Add(-waited)
+		held.Log[0].Event.At = held.RaisedAt
+		both := []*Incident{held, fresh}
+		for _, found := range [][]Similar{r.Similar(held, both), r.AllSimilar(both)[fresh.ID]} {
+			var got []time.Duration
+			for _, s := range found {
+				got = append(got, s.Apart)
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("held for %v: %v apart, want %v", waited, got, want)
+			}
+		}
 	}
 }
 
