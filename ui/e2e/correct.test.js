@@ -117,6 +117,9 @@ inSmallCounty((seats) => {
     await open(/有人病了伤了.*地点要您来定/);
     await step.getByText('人在哪里：老槐树底下').waitFor();
     await Promise.all([shot(desk, 'step-unplaced'), shot(lin, 'cautions-open')]);
+    await touch('定地点');
+    await desk.getByRole('dialog').getByRole('combobox', { name: /^地点/ }).and(desk.locator(':focus')).waitFor();
+    await desk.keyboard.press('Escape');
     await touch('地点没错');
     await lin.getByText('地点还不准').waitFor({ state: 'detached' });
     await lin.getByRole('alert').filter({ hasText: '这件事有更正：现场有危险' }).getByRole('button').click();

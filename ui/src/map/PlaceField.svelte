@@ -15,6 +15,7 @@
     hint = 'kiosk.seen',
     label = 'where.label',
     unplaced,
+    first = false,
   }: {
     county: County;
     /** Position (WGS-84), grid and words, as a station accepts them; {} while nothing is chosen. */
@@ -23,6 +24,8 @@
     hint?: Key;
     label?: Key;
     unplaced?: Key;
+    /** A dialog opens with the focus here. */
+    first?: boolean;
   } = $props();
 
   const id = $props.id();
@@ -108,6 +111,7 @@
       bind:this={input}
       bind:value={text}
       id="{id}-text"
+      data-first={first || undefined}
       role="combobox"
       aria-autocomplete="list"
       aria-expanded={found.length > 0}

@@ -17,6 +17,7 @@
   import Forecast from './Forecast.svelte';
   import LastSeenFields, { lastSeenOf } from './LastSeenFields.svelte';
   import { may } from './buttons';
+  import { lacksPlace } from './conclusions';
   import { calls, consequences, moved } from './correction';
   import { publicAsks } from './facts';
 
@@ -29,6 +30,7 @@
   /** The incident as the dispatcher saw it: if another desk changes it meanwhile, she is told. */
   // svelte-ignore state_referenced_locally
   const seen = i;
+  const placing = Boolean(seen.conclusions?.some(lacksPlace));
   const before = {
     caller: { name: seen.caller?.name ?? '', number: seen.caller?.number ?? '' },
     sighting: { at: inputTime(seen.last_seen?.at), place: textsHere<Place>(seen.last_seen?.place ?? {}) },
@@ -93,7 +95,7 @@
       {#if seen.may?.includes('corrected')}
         <label>
           {say('dispatch.new.category')}
-          <select bind:value={correction.value.category} data-first>
+          <select bind:value={correction.value.category} data-first={!placing || undefined}>
             <option value="">{categoryWords(from, seen.category)}</option>
             {#each others as c (c.id)}<option value={c.id}>{categoryWords(c, c.id)}</option>{/each}
           </select>
@@ -108,7 +110,7 @@
         </label>
       {/if}
     </div>
-    {#if seen.may?.includes('corrected')}<PlaceField county={desk.county} bind:place hint={placeHint(to ?? from, {})} />{/if}
+    {#if seen.may?.includes('corrected')}<PlaceField county={desk.county} bind:place first={placing} hint={placeHint(to ?? from, {})} />{/if}
     {#if changed.report || changed.grade}<label>{say('dispatch.reason')}<input bind:value={correction.value.words} maxlength="200" autocomplete="off" /></label>{/if}
     {#if to && calls(i, to) && !i.sealed && place.lon !== undefined}
       <Forecast {desk} query={`category=${to.id}&lon=${place.lon}&lat=${place.lat}`} rings={to.rings.slice(0, 1)} />
