@@ -32,6 +32,7 @@ type WarningView struct {
 	Mine        *WarningDuty        `json:"mine,omitempty" doc:"for somebody who is called by name"`
 	Conflict    *WarningConflict    `json:"conflict,omitempty" doc:"for desks, until the words change"`
 	Unread      int                 `json:"unread,omitempty" doc:"for desks: texts and calls from their villages that no desk has read, also after the end"`
+	NeedHelp    int                 `json:"need_help,omitempty" doc:"for desks: people who need help, by the latest numbers of their villages"`
 }
 
 // WarningConflict is a change that did not take effect, because another desk made one without knowing of it.

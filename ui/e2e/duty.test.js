@@ -87,6 +87,17 @@ test('a dispatcher hands over a desk', { timeout: 300_000 }, async () => {
   await unread.getByRole('button', { name: '看过了' }).first().click();
   assert.ok(await take.isDisabled());
   await sheet.getByRole('button', { name: '看过了' }).click();
+
+  // A press that meets a change says that it has not taken the desk.
+  const slow = Promise.withResolvers();
+  await zhao.route('**/handover', (route) => slow.promise.then(() => route.continue()));
+  await report(li, '按下时又来一件');
+  await take.click();
+  slow.resolve();
+  await sheet.getByRole('alert').getByText('还没接班').waitFor();
+  await sheet.getByRole('listitem').filter({ hasText: '按下时又来一件' }).getByText('已签收').waitFor();
+  await shot(zhao, 'handover-changed');
+  await sheet.getByRole('button', { name: '看过了' }).click();
   await take.click();
   await sheet.getByText('交接完成').waitFor();
   await li.getByRole('button', { name: /值班台：赵海/ }).waitFor();

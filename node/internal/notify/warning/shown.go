@@ -58,6 +58,9 @@ func (r *Room) view(who alerts.Subject, one roll) (v api.WarningView, concerns b
 		}
 		for _, e := range own {
 			v.Unread += len(r.unread(one.book, one.replies[e.id]))
+			if n, ok := one.numbers[e.id]; ok {
+				v.NeedHelp += n.NeedHelp
+			}
 		}
 	}
 	if d, called := one.dutyOf(who.Person); called {

@@ -9134,6 +9134,10 @@ export interface WarningView {
   may_change?: boolean;
   mine?: WarningDuty;
   /**
+   * for desks: people who need help, by the latest numbers of their villages
+   */
+  need_help?: number;
+  /**
    * this version is not on the record yet
    */
   provisional?: boolean;

@@ -1,6 +1,5 @@
 <script lang="ts">
   import type { Desk } from '../../lib/desk/desk.svelte';
-  import { isCurrent } from '../../lib/desk/warnings.svelte';
   import type { Item } from '../../lib/outbox/item';
   import ChannelBar from '../../parts/ChannelBar.svelte';
   import LinkBar from '../../parts/LinkBar.svelte';
@@ -19,7 +18,7 @@
   // What concerns the whole desk, the gravest first. The bars take their room from the map, so that no row or button moves.
   const { desk, board, opened, show, again }: { desk: Desk; board: WarningDesk; opened: string | undefined; show: (id: string) => void; again: (item: Item) => void } = $props();
 
-  const warnings = $derived(board.all.filter((w) => (w.unread ?? (w.conflict ? isCurrent(w) : w.state === 'open')) && w.id !== board.shown?.id));
+  const warnings = $derived(board.unfinished.filter((w) => w.id !== board.shown?.id));
 </script>
 
 <div class="bars">

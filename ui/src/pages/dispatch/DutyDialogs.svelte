@@ -28,7 +28,7 @@
 </script>
 
 {#if which === 'handover'}
-  <HandoverDialog {desk} {close} />
+  <HandoverDialog {desk} warnings={board.unfinished} show={showRoll} {close} />
 {:else if which === 'roster'}
   <RosterDialog {desk} {close} />
 {:else if which === 'silence'}

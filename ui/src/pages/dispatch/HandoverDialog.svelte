@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { HandoverIncident, HandoverSheet } from '../../lib/api/api';
+  import type { HandoverIncident, HandoverSheet, WarningView } from '../../lib/api/api';
   import { Problem } from '../../lib/api/client';
   import { clock, timeOf } from '../../lib/time/clock.svelte';
   import type { Desk } from '../../lib/desk/desk.svelte';
@@ -14,10 +14,11 @@
   import { say } from '../../words/words.svelte';
   import { inHandoverOrder, isUnread, readOf, standsOut, type Read } from './handover';
   import HandoverRow from './HandoverRow.svelte';
+  import WarningLine from './warning/WarningLine.svelte';
 
   // The shift handover of a desk: the outgoing dispatcher writes notes, and the incoming one reads the sheet and confirms all of it
   // at once. What arrives or changes while he reads stands apart, and he confirms each of those by itself.
-  const { desk, close }: { desk: Desk; close: () => void } = $props();
+  const { desk, warnings, show, close }: { desk: Desk; warnings: WarningView[]; show: (w: WarningView) => void; close: () => void } = $props();
 
   let picked = $state<string>();
   /** This station's own post, unless another is picked. */
@@ -86,11 +87,11 @@
   /** How often, and after how many ms, the sheet is read again until the record has the confirmations. */
   const [recordTries, recordEvery] = [30, 500];
 
-  /** The confirmations bypass the outbox: one that was delivered later would confirm an incident that may have changed since. */
-  async function take(taking: string): Promise<void> {
+  /** False if the sheet has changed. It bypasses the outbox: a late confirmation would be for an incident that may have changed since. */
+  async function confirmAll(taking: string): Promise<boolean> {
     await load();
     for (const { incident } of rows.filter((m) => !m.acknowledged)) {
-      if (unread.length) return;
+      if (unread.length) return false;
       if (!rows.some((m) => m.incident.id === incident.id)) continue; // it has ended meanwhile
       await desk.client.post(`/v1/incidents/${incident.id}/events`, { id: newID(), kind: 'taken_on', taking });
     }
@@ -100,9 +101,14 @@
       await new Promise((resolve) => setTimeout(resolve, recordEvery));
       await load();
     }
-    if (unread.length) return;
-    await desk.client.post(`/v1/desks/${post}/take`, { id: newID(), taking, words: form.whole.trim() });
-    done = true;
+    return unread.length === 0;
+  }
+
+  async function take(taking: string): Promise<void> {
+    if (await confirmAll(taking)) {
+      await desk.client.post(`/v1/desks/${post}/take`, { id: newID(), taking, words: form.whole.trim() });
+      done = true;
+    } else trouble = say('handover.changed');
   }
 
   function refusalWords(e: Problem): string {
@@ -165,6 +171,7 @@
       </div>
     </div>
     {#if now?.words}<p class="quiet"><Written text={say('handover.last', { words: now.words })} /></p>{/if}
+    {#each warnings as w (w.id)}<WarningLine warning={w} {show} />{/each}
 
     {#if sheet}
       <h3>{say('handover.open', { n: rows.length })} {#if dispatches && !mine && !done}<span class="quiet hint">{say('handover.brief.how')}</span>{/if}</h3>

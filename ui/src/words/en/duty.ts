@@ -28,6 +28,7 @@ export const duty = {
   'handover.last': 'Said at the last hand-over: {words}',
   'handover.open': '{n} open incidents',
   'handover.unread': '{n} new or changed: read these first',
+  'handover.changed': 'The list has just changed, so you have not taken the desk. Read it, and press again.',
   'handover.read': 'Read',
   'handover.acked': 'acknowledged by {person} {time}',
   'handover.brief': 'Note it',

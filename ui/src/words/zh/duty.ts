@@ -29,6 +29,7 @@ export const duty = {
   'handover.last': '上次交班时的话：{words}',
   'handover.open': '未结警情 {n} 件',
   'handover.unread': '刚来的或有变化的 {n} 件，请先看',
+  'handover.changed': '清单刚有变化，还没接班。看过以后，请再点一次。',
   'handover.read': '看过了',
   'handover.acked': '{person} 已确认 {time}',
   'handover.brief': '记下',

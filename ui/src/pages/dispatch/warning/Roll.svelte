@@ -21,7 +21,7 @@
   import RollLegend from './RollLegend.svelte';
   import RollReplies from './RollReplies.svelte';
   import RollUnanswered from './RollUnanswered.svelte';
-  import { notGreen, tallyWords } from './tally';
+  import { notGreen, tallyWords, waitingWords } from './tally';
   import VillageDialog from './VillageDialog.svelte';
   import VillagesMap from './VillagesMap.svelte';
   import WarningForm from './WarningForm.svelte';
@@ -167,7 +167,7 @@
 {:else if dialog === 'end'}
   <AskOnce
     title={say('roll.end.ask', { title: warningTitle(warning.terms) })}
-    means={`${tallyWords(warning)}${say('roll.end.means')}`}
+    means={[tallyWords(warning), ...waitingWords(warning)].join(say('roll.comma')) + say('roll.end.means')}
     yes={say('roll.end.yes')}
     agree={() => step('end')}
     close={() => (dialog = undefined)}

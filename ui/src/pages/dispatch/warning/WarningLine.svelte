@@ -3,19 +3,19 @@
   import DrillMark from '../../../parts/DrillMark.svelte';
   import { warningTitle } from '../../../words/warning';
   import { say } from '../../../words/words.svelte';
-  import { notGreen, overWords, tallyWords } from './tally';
+  import { notGreen, overWords, tallyWords, waitingWords } from './tally';
 
   // One line for a warning, which leads to its roll.
   const { warning: w, show }: { warning: WarningView; show: (w: WarningView) => void } = $props();
 
-  const lacks = $derived(w.conflict !== undefined || w.unread !== undefined || (w.state === 'open' && notGreen(w) > 0));
+  const lacks = $derived(w.conflict !== undefined || waitingWords(w).length > 0 || (w.state === 'open' && notGreen(w) > 0));
 </script>
 
 <button type="button" class={{ lacks, red: w.terms.level === 'red' }} onclick={() => show(w)}>
   {#if w.terms.drill}<DrillMark />{/if}
   <strong>{warningTitle(w.terms)}</strong>
   <span>{(w.conflict ?? w.unread) && w.state !== 'open' ? overWords(w) : tallyWords(w)}</span>
-  {#if w.unread}<strong class="badge g2">{say('roll.replies.unread', { n: w.unread })}</strong>{/if}
+  {#each waitingWords(w) as words (words)}<strong class="badge g2">{words}</strong>{/each}
   {#if w.held}<strong class="badge g2">{say('held.tag')}</strong>{/if}
   {#if w.conflict}<strong class="badge">{say('roll.conflict')}</strong>{/if}
   <span aria-hidden="true">›</span>
@@ -24,8 +24,9 @@
 <style>
   button {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 10px;
+    gap: 2px 10px;
     width: 100%;
     padding: 4px 14px;
     border-bottom: 1px solid var(--line);
@@ -37,7 +38,7 @@
     outline-offset: -3px;
   }
   strong:first-of-type + span {
-    flex: 1;
+    flex: 1 1 6em;
   }
   .lacks {
     background: var(--g2-soft);

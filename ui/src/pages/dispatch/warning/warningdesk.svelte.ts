@@ -42,6 +42,11 @@ export class WarningDesk {
     return this.warnings.list.filter((w) => w.tally && this.warnings.maySend);
   }
 
+  /** Those that are in force, or have left something to read. */
+  get unfinished(): WarningView[] {
+    return this.all.filter((w) => w.unread ?? (w.conflict ? isCurrent(w) : w.state === 'open'));
+  }
+
   get shown(): WarningView | undefined {
     return this.all.find((w) => w.id === this.#shownID);
   }
