@@ -12,6 +12,7 @@ import { inSmallCounty, narrow, onDuty, wide } from './seats.js';
 import { shot } from './shots.js';
 
 const order = '早上 6 点前，全村转移到安置点。不要走河堤。';
+const doubt = '内容可能有变';
 const callers = { 孙有福: '13900001003', 赵满仓: '13900001004' };
 const largeText = { width: 277, height: 492 };
 
@@ -76,6 +77,13 @@ async function takeReplies(rings, desk, end) {
   assert.equal(await reply('孙有福').getByRole('link').getAttribute('href'), `tel:${callers.孙有福}`);
   await shot(desk, 'replies');
   assert.deepEqual(await violations(desk), []);
+
+  // The next shift is told what is still open, and reaches the roll from there.
+  await button(desk.getByRole('banner'), /值班/).click();
+  const open = button(desk.getByRole('dialog', { name: '交接班' }), /洪水红色预警.*没叫应.*3 条来话没读/);
+  await open.waitFor();
+  await shot(desk, 'handover');
+  await open.click();
 
   await button(reply('孙有福'), '转为警情 辛屯村').click();
   await desk.getByRole('region', { name: '警情详情' }).getByRole('link', { name: '回电 139 0000 1003' }).waitFor();
@@ -188,8 +196,15 @@ inSmallCounty((seats) => {
     assert.equal(await field(tian, '已转移').inputValue(), '300');
     await button(tian, /^(报上去|记下，通了就报)$/).click();
     await tian.getByText('先存在站点，通了自动报').waitFor();
-    await shot(tian, 'cut-off');
+    for (const page of [tian, kiosk]) await page.getByText(doubt).waitFor();
+    await look(tian, 'cut-off', [tian.getByText(doubt)]);
+    await assertFrame(kiosk, 'kiosk', [shown.getByText(doubt), button(kiosk, /紧急求助/)]);
+    await shot(kiosk, 'kiosk-cut-off');
+    await shown.click();
+    await kiosk.getByRole('article').getByText(doubt).waitFor();
+    await button(kiosk, /返回/).click();
     await county.begin('hancun-post');
+    for (const page of [tian, kiosk]) await page.getByText(doubt).waitFor({ state: 'detached' });
     await total.getByText('300', { exact: true }).waitFor();
     await tian.getByText('田守业已报').waitFor();
 
@@ -206,6 +221,7 @@ inSmallCounty((seats) => {
 
     await button(roll, /^更新或解除/).click();
     await button(roll, '解除预警').click();
+    await desk.getByRole('dialog').getByText('还有 1 个村没叫应，6 人要帮忙。').waitFor();
     await button(desk.getByRole('dialog'), '确定解除').click();
     await tian.getByText(/预警已在 .* 解除/).waitFor();
     assert.equal(await button(tian, /上门|叫过了/).count(), 0);

@@ -1,12 +1,15 @@
 <script lang="ts">
   import type { WarningView } from '../lib/api/api';
+  import type { Desk } from '../lib/desk/desk.svelte';
+  import { isInDoubt } from '../lib/desk/warnings.svelte';
   import { adviceWords, holdsWords, issuedWords, untilWords, warningHeadline } from '../words/warning';
   import { say } from '../words/words.svelte';
   import DrillMark from './DrillMark.svelte';
 
   // A warning on a first page, as a button that opens all of it. full: there is room for its issuer and times. It then stands for all.
-  const { warning: w, all, open, full = false }: { warning: WarningView; all: WarningView[]; open: () => void; full?: boolean } = $props();
+  const { desk, warning: w, all, open, full = false }: { desk: Desk; warning: WarningView; all: WarningView[]; open: () => void; full?: boolean } = $props();
 
+  const doubt = $derived(isInDoubt(w, desk));
   const more = $derived(full ? all.filter((other) => other.id !== w.id && other.state === 'open').length : 0);
 </script>
 
@@ -14,8 +17,9 @@
   <span class="head">{#if w.terms.drill}<DrillMark />{/if}<strong>{warningHeadline(w)}</strong> {more ? `+${more}` : ''} {full ? say('warned.whole') : ''} ›</span>
   {#if w.state === 'open'}
     <span class="advice">{adviceWords(w.terms)}</span>
-    {#if w.held}<small>{say('held.tag')}</small>{:else if full}<small>{issuedWords(w)} · {untilWords(w)}</small>{/if}
+    {#if w.held}<small>{say('held.tag')}</small>{:else if full && !doubt}<small>{issuedWords(w)} · {untilWords(w)}</small>{/if}
   {:else if holdsWords(w, all)}<b>{holdsWords(w, all)}</b>{/if}
+  {#if doubt}<small class="doubt">{say('warned.doubt')}</small>{/if}
 </button>
 
 <style>
@@ -64,6 +68,12 @@
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .tile .doubt {
+    overflow: visible;
+    color: var(--g2);
+    font-weight: 700;
+    white-space: normal;
   }
   .full.open strong {
     font-size: var(--title, 22px);

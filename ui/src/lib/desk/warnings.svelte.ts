@@ -19,6 +19,9 @@ const endShownFor = 3_600_000;
 export const isCurrent = (w: WarningView): boolean =>
   w.state === 'open' || (timeLeft(w.state === 'ended' ? w.changed_at : w.terms.until * 1000, clock.now) ?? 0) > -endShownFor;
 
+/** Whether the page would not hear that a desk has changed, extended or ended it. */
+export const isInDoubt = (w: WarningView, { feed, county }: Desk): boolean => w.state !== 'ended' && (feed.state !== 'up' || county.policeCutOff);
+
 /** One tone for each open warning, and another when it calls the person. It does not repeat, so it is never taken for an alarm's. */
 export const warningChimes = (list: WarningView[]): [string, Tone][] =>
   list.filter((w) => w.state === 'open' && !w.held).map((w) => [`warning/${w.id}/${w.asked}/${Boolean(w.mine)}`, 'announced']);

@@ -38,7 +38,7 @@
 {#if front.at === 'bulletin'}
   <BulletinSheet {desk} {visit} {page} />
 {:else if front.at === 'warning'}
-  <WarningSheet {warnings} close={visit.home} />
+  <WarningSheet {desk} {warnings} close={visit.home} />
 {:else if front.at === 'report' && front.category === 'proposal'}
   <ProposalForm {desk} {visit} {page} {village} />
 {:else if front.at === 'report' && front.category === 'errand'}

@@ -46,7 +46,7 @@
   <Forms {desk} {visit} {page} {warnings}>
     <section>
       {#if warnings[0]}
-        <WarningTile warning={warnings.find((w) => !w.terms.drill) ?? warnings[0]} all={warnings} full open={() => visit.go({ at: 'warning' })} />
+        <WarningTile {desk} warning={warnings.find((w) => !w.terms.drill) ?? warnings[0]} all={warnings} full open={() => visit.go({ at: 'warning' })} />
       {:else}
         <div>
           <h2>{say('kiosk.choose')}</h2>

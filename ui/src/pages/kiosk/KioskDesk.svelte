@@ -136,7 +136,7 @@
       <!-- A component that fails to render must not take the panic button with it. -->
       <svelte:boundary onerror={tell}>
         {#if visit.front.at === 'alarm' && warnings.list[0] && isOrder(warnings.list[0])}
-          <WarningTile warning={warnings.list[0]} all={warnings.list} open={() => visit.go({ at: 'warning' })} />
+          <WarningTile {desk} warning={warnings.list[0]} all={warnings.list} open={() => visit.go({ at: 'warning' })} />
         {/if}
         {#key visit.turn}<Front {desk} {visit} {page} warnings={warnings.list.filter(isCurrent)} />{/key}
         {#snippet failed()}

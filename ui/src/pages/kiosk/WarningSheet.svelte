@@ -1,5 +1,7 @@
 <script lang="ts">
   import type { WarningView } from '../../lib/api/api';
+  import type { Desk } from '../../lib/desk/desk.svelte';
+  import { isInDoubt } from '../../lib/desk/warnings.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import WarningLevel from '../../parts/WarningLevel.svelte';
   import { adviceWords, holdsWords, issuedWords, untilWords, warningKind } from '../../words/warning';
@@ -7,7 +9,7 @@
   import Sheet from './Sheet.svelte';
 
   // The whole words of a village's warnings, at a kiosk and on a resident's phone. Nobody can answer here.
-  const { warnings, close }: { warnings: WarningView[]; close: () => void } = $props();
+  const { desk, warnings, close }: { desk: Desk; warnings: WarningView[]; close: () => void } = $props();
 </script>
 
 <Sheet title={say('warned.all')} {close}>
@@ -15,6 +17,7 @@
     <article>
       <h3>{#if w.terms.drill}<DrillMark />{/if} <WarningLevel level={w.terms.level} /> {warningKind(w.terms)}</h3>
       {#if w.state === 'open'}<p class="advice">{adviceWords(w.terms)}</p>{/if}
+      {#if isInDoubt(w, desk)}<p class="notice">{say('warned.doubt')}</p>{/if}
       <p>{w.held ? say('held.tag') : untilWords(w)}</p>
       {#if holdsWords(w, warnings)}<p class="notice">{holdsWords(w, warnings)}</p>{/if}
       <p class="quiet">{issuedWords(w)}</p>

@@ -70,7 +70,7 @@
     <div class="map card"><CountyMap county={desk.county} {incidents} me={desk.own.at} {names} {select} tap={(at) => desk.own.tapped(at)} /></div>
   {/if}
   <main class={{ mapped }}>
-    {#each warnings as w (w.id)}<WarningTile warning={w} all={warnings} open={() => read(w.id)} />{/each}
+    {#each warnings as w (w.id)}<WarningTile {desk} warning={w} all={warnings} open={() => read(w.id)} />{/each}
     {#if !isNeverRung(desk)}
       {#if desk.own.duty}<OwnPosition own={desk.own} />{:else}<p class="quiet">{say('phone.duty.off')}</p>{/if}
     {/if}

@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { WarningView } from '../../lib/api/api';
+  import { isInDoubt } from '../../lib/desk/warnings.svelte';
   import DrillMark from '../../parts/DrillMark.svelte';
   import StepBar from '../../parts/StepBar.svelte';
   import WarningLevel from '../../parts/WarningLevel.svelte';
@@ -19,8 +20,7 @@
   const silent = $derived(w.mine?.silent ?? []);
   const counts = $derived(open && answer === 'got_it' && Boolean(w.terms.move) && villages.length > 0);
   const township = $derived(open ? w.mine?.township?.phone : undefined);
-  const { feed, county } = $derived(warned.desk);
-  const cut = $derived(feed.state !== 'up' || county.policeCutOff);
+  const cut = $derived(isInDoubt(w, warned.desk));
 
   $effect(() => {
     if (warned.isUnread(w)) untrack(() => warned.markRead(w));
@@ -39,9 +39,10 @@
     {#if holdsWords(w, warned.list)}<p class="notice" role="alert"><strong>{holdsWords(w, warned.list)}</strong></p>{/if}
     {#if !open}<p class="card over" role="status">{untilWords(w)}</p>
     {:else if w.held}<p class="notice" role="status">{say('held.tag')}</p>
-    {:else if warned.unsentAnswer(w) && feed.state !== 'up'}<p class="notice" role="status">{say('warned.answer.unsent')}</p>
+    {:else if warned.unsentAnswer(w) && warned.desk.feed.state !== 'up'}<p class="notice" role="status">{say('warned.answer.unsent')}</p>
     {:else if answer === 'away'}<p class="notice" role="status">{say('warned.away.said')}</p>{/if}
     {#if open}<p class={['advice', { alone: !counts }]}>{adviceWords(w.terms)}</p>{/if}
+    {#if cut}<p class="notice">{say('warned.doubt')}</p>{/if}
     {#if open && silent.length}
       <section class="card silent">
         <h2>{say('warned.silent', { n: silent.length })}</h2>

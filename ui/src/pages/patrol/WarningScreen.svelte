@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { WarningView } from '../../lib/api/api';
+  import { isInDoubt } from '../../lib/desk/warnings.svelte';
   import type { OwnAnswer } from '../../lib/duty/warningnotes';
   import DrillMark from '../../parts/DrillMark.svelte';
   import StepBar from '../../parts/StepBar.svelte';
@@ -43,6 +44,7 @@
       <p class="quiet">{whose}</p>
       <p id="warning-advice" class={{ long: w.terms.advice.length > 60 }}>{adviceWords(w.terms)}</p>
     </div>
+    {#if isInDoubt(w, warned.desk)}<p class="notice">{say('warned.doubt')}</p>{/if}
     <p class="quiet">{untilWords(w)}</p>
     {#if warned.trouble[w.id]}<p class="notice" role="alert">{warned.trouble[w.id]}</p>{/if}
   </div>

@@ -34,7 +34,7 @@
 <section>
   {#if warnings.length || mine.length || !page.empty}
     <div class="news">
-      {#each warnings as w (w.id)}<WarningTile warning={w} all={warnings} open={() => reports.go({ at: 'warning' })} />{/each}
+      {#each warnings as w (w.id)}<WarningTile {desk} warning={w} all={warnings} open={() => reports.go({ at: 'warning' })} />{/each}
       {#if mine.length}
         <ul aria-label={say('report.mine')}>
           {#each mine as c (c.id)}

@@ -43,6 +43,7 @@ export const enWarning: Record<keyof typeof zhWarning, string> = {
   'warned.until.open': 'Valid until {time}',
   'warned.until.ended': 'The warning was ended at {time}',
   'warned.until.expired': 'The warning expired at {time}. The danger may not be over: wait for word from the township',
+  'warned.doubt': 'Offline: this may have changed. Ask a cadre or the township',
   'warned.got_it': 'Got it',
   'warned.away': 'I am not in the village',
   'warned.or_again': 'You are called again until you press “Got it”',

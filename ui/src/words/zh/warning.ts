@@ -42,6 +42,7 @@ export const zhWarning = {
   'warned.until.open': '有效到 {time}',
   'warned.until.ended': '预警已在 {time} 解除',
   'warned.until.expired': '预警已在 {time} 到期。到期不等于没有危险，请听乡里通知',
+  'warned.doubt': '断网了，内容可能有变，请问村干部或乡里',
   'warned.got_it': '收到',
   'warned.away': '我不在村里',
   'warned.or_again': '不按“收到”，就会接着叫您',
