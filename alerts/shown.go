@@ -52,7 +52,7 @@ func (r *Rules) shownAs(class string, who Subject, i *Incident) Shown {
 	s.Conversations = r.shownConversations(who, class, i)
 	if c := r.ChaseOf(i); c != nil {
 		s.Chase, s.LastSeen = c.shown(r.seesTeam(who, class, i), inTeam(who, class, i)), r.shownLastSeen(i)
-		s.Chase.Unplaced = r.unplacedSince(c, i)
+		s.Chase.Unplaced = c.unplacedSince(r.withPublicMerged(i))
 		if !Full(class) {
 			s.Chase.Towards = "" // an officer may have written it
 		}

@@ -64,12 +64,12 @@ func (c *Chase) shown(full, searcher bool) *ShownChase {
 
 // unplacedSince returns the time of the latest sighting without a position, or nil if the ring starts at a later one. Its words are
 // in the team's channel, for those who may read them.
-func (r *Rules) unplacedSince(c *Chase, i *Incident) (at *Stamp) {
+func (c *Chase) unplacedSince(incidents []*Incident) (at *Stamp) {
 	latest := c.From.Time
 	if c.From.Missed { // any sighting is better than the place where the person was missed
 		latest = time.Time{}
 	}
-	for _, in := range r.withPublicMerged(i) {
+	for _, in := range incidents {
 		for k := range in.Log {
 			l := &in.Log[k]
 			if !l.isSighting() || l.Event.Body.(*Clue).Place.Point != nil || slices.Contains(c.struck, l.Event.ID) {
