@@ -44,7 +44,7 @@ type Message struct {
 	Wave     int
 	Text     string // at most the public clue card
 	Ended    bool   // the alarm has ended
-	Key      string // tells it from the wave's own message: it is an assignment, a correction or a reply
+	Key      string // tells it from the wave's own message: it is an assignment, a correction, a reply or an end
 }
 
 // Outcome is the result of a message. Without an error it was sent, which does not mean that it arrived.

@@ -126,7 +126,8 @@ func (n *Notifier) endLocked(e end) (call bool) {
 			continue
 		}
 		o := n.followUpText(w, e.ladder, endKey)
-		if o.Ended = true; !n.isComing(e.ladder) {
+		o.Ended, o.Key = true, fmt.Sprint(e.ending, bell.Restarts(e.incident.MergeTarget(n.bell.View.Shown)))
+		if !n.isComing(e.ladder) {
 			o.rank = awaited
 		}
 		o.begin = func() { o.Text, st.ToldOver = n.endText(e), e.ending == bell.StoodDown }

@@ -15,6 +15,7 @@ import (
 	"hivemesh/node/internal/harness/roomtest"
 	"hivemesh/node/internal/host/config"
 	"hivemesh/node/internal/host/monitor"
+	"hivemesh/node/notifiers"
 )
 
 func TestATextThenACallAndTheEndBothWays(t *testing.T) {
@@ -369,6 +370,27 @@ func TestWhoWasToldOfAMistakenEndIsToldThatItIsNotOver(t *testing.T) {
 		p.desk(in, &alerts.StoodDown{})
 		p.gets("vol-gao", 20*time.Second, fireOver)
 		p.gets("vol-lin", 0, fire+"：这一起已结束")
+	})
+}
+
+// A webhook's receiver drops a message with an id that it has seen, and the id is made of these fields.
+func TestTheEndAfterAMistakenOneIsANewMessage(t *testing.T) {
+	atThePost(t, func(p *post) {
+		p.settings.SMSPerDay, p.settings.CallsPerDay = new(0), new(0)
+		p.restart()
+		webhook := p.listen(api.ByWebhook)
+		in := p.Raise(alerts.Raised{Category: "fire", Grade: alerts.Grade2})
+		p.wait(time.Minute)
+		p.desk(in, &alerts.Cancelled{Reason: "误报"})
+		p.wait(time.Minute)
+		p.takesBack(in, alerts.KindCancelled)
+		p.wait(time.Minute)
+		p.desk(in, &alerts.StoodDown{})
+		p.wait(time.Minute)
+		ends := slices.DeleteFunc(webhook(), func(m notifiers.Message) bool { return !m.Ended || m.Person != "vol-gao" })
+		if len(ends) != 2 || ends[0].Wave == ends[1].Wave && ends[0].Key == ends[1].Key {
+			t.Errorf("the ends are %+v", ends)
+		}
 	})
 }
 

@@ -153,6 +153,16 @@ const (
 // GoesOn takes back StoodDown.
 const GoesOn Ending = "报警没有结束。"
 
+// Restarts counts how often an alarm has begun again. It tells a later end from the first, which a receiver would drop as a repeat.
+func Restarts(i *alerts.Incident) (n int) {
+	for _, w := range i.Waves {
+		if w.Continues {
+			n++
+		}
+	}
+	return n
+}
+
 // EndingFor returns why it is over for a person who was summoned to i, by its alarm or else by an assignment or a call for
 // support. After a merge the other incident decides.
 func (b *Bell) EndingFor(i *alerts.Incident, who alerts.Listener, alarm bool) Ending {

@@ -4,7 +4,6 @@ import (
 	"crypto/sha256"
 	"encoding/base32"
 	"fmt"
-	"slices"
 	"time"
 
 	"hivemesh/alerts"
@@ -165,14 +164,14 @@ func (p *Pusher) laterMessage(i *alerts.Incident, n *news, s *subscriber, had *s
 	if answer.Coming() || answer.SentHome() || ending == bell.Enough {
 		m.Priority = popsUp
 	}
-	restarts := slices.DeleteFunc(slices.Clone(target.Waves), func(w alerts.Wave) bool { return !w.Continues })
+	restarts := bell.Restarts(target)
 	if ending != "" {
 		had.toldOver = ending == bell.StoodDown
 	}
 	switch {
 	case ending == bell.Done:
 	case ending != "":
-		m.ID, m.Title = messageID(s.who.Person, i.ID, ending, len(restarts)), had.title
+		m.ID, m.Title = messageID(s.who.Person, i.ID, ending, restarts), had.title
 		m.Text = p.bell.EndingWords(ending, i, s.who.Person, n.alarms())
 	case n.revision != had.revision:
 		notice := p.bell.NoticeOf(i)
@@ -186,7 +185,7 @@ func (p *Pusher) laterMessage(i *alerts.Incident, n *news, s *subscriber, had *s
 		}
 		m.Text += "铃声还在响，就把报警那条通知划掉。" + bell.Numbered(i)
 	case had.toldOver && target.AlarmOpen():
-		m.ID, m.Title = messageID(s.who.Person, i.ID, bell.GoesOn, len(restarts)), had.title
+		m.ID, m.Title = messageID(s.who.Person, i.ID, bell.GoesOn, restarts), had.title
 		m.Text = p.bell.EndingWords(bell.GoesOn, i, s.who.Person, n.alarms())
 	}
 	return m
