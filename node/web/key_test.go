@@ -19,7 +19,7 @@ import (
 	"hivemesh/node/api"
 )
 
-// securityKey answers as the standard requires.
+// securityKey answers as the standard requires, except that, like some real keys, it does not sort its CBOR maps.
 type securityKey struct {
 	t   *testing.T
 	key *ecdsa.PrivateKey
@@ -64,7 +64,11 @@ func (k *securityKey) create(challenge, origin, domain string) map[string]any {
 	}
 	data := append(k.said(domain, 0x41), make([]byte, 16)...)
 	data = append(binary.BigEndian.AppendUint16(data, uint16(len(k.id))), k.id...)
-	object, err := cbor.Marshal(map[string]any{"fmt": "none", "attStmt": map[string]any{}, "authData": append(data, cose...)})
+	object, err := cbor.Marshal(struct {
+		Data      []byte   `cbor:"authData"`
+		Format    string   `cbor:"fmt"`
+		Statement struct{} `cbor:"attStmt"`
+	}{Data: append(data, cose...), Format: "none"})
 	if err != nil {
 		k.t.Fatal(err)
 	}
@@ -97,15 +101,16 @@ func TestASecurityKey(t *testing.T) {
 		li, key := v.deskToken("hancun-post", "dispatcher"), newSecurityKey(t)
 		type options struct {
 			PublicKey struct {
-				Challenge        string
-				RPID             string `json:"rpId"`
-				AllowCredentials []struct{ ID string }
+				Challenge          string
+				RPID               string `json:"rpId"`
+				AllowCredentials   []struct{ ID string }
+				ExcludeCredentials []struct{ ID string }
 			} `json:"public_key"`
 		}
 		var begun options
-		v.ask("hancun-post", request{method: http.MethodGet, path: "/v1/people/dispatcher/key", token: li}).json(t, &begun)
-		made := key.create(begun.PublicKey.Challenge, "https://hancun-post."+domain, domain)
 		add := func(password string) answer {
+			v.ask("hancun-post", request{method: http.MethodGet, path: "/v1/people/dispatcher/key", token: li}).json(t, &begun)
+			made := key.create(begun.PublicKey.Challenge, "https://hancun-post."+domain, domain)
 			return v.post("hancun-post", "/v1/people/dispatcher/key", li, map[string]any{"credential": made, "current_password": password})
 		}
 		if a := add("wrong wrong wrong"); a.status != 401 {
@@ -116,6 +121,9 @@ func TestASecurityKey(t *testing.T) {
 		}
 		if a := add(goodPassword); a.status != 422 {
 			t.Errorf("the same key again: %d %s", a.status, a.body)
+		}
+		if has := begun.PublicKey.ExcludeCredentials; len(has) != 1 || has[0].ID != b64(key.id) {
+			t.Errorf("the browser is told to refuse %v, want the registered key", has)
 		}
 
 		at := alerts.StationID("caojiawu-post")

@@ -22,8 +22,7 @@ func (s *registerServer) newKey(_ context.Context, c *call, in *personPath) (*se
 	if err != nil {
 		return nil, err
 	}
-	challenge := s.keys.ownChallenge()
-	options, _, err := rp.BeginRegistration(who, newKeyOptions(who, challenge))
+	options, _, err := rp.BeginRegistration(who, withChallenge(s.keys.ownChallenge()))
 	if err != nil {
 		return nil, err
 	}
@@ -32,10 +31,9 @@ func (s *registerServer) newKey(_ context.Context, c *call, in *personPath) (*se
 	return out, nil
 }
 
-func newKeyOptions(who keyUser, challenge []byte) webauthn.RegistrationOption {
+func withChallenge(challenge []byte) webauthn.RegistrationOption {
 	return func(o *protocol.PublicKeyCredentialCreationOptions) error {
 		o.Challenge = challenge
-		o.CredentialExcludeList = webauthn.Credentials(who.keys).CredentialDescriptors()
 		return nil
 	}
 }

@@ -1,14 +1,12 @@
 package web
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/json"
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 	"time"
 
@@ -26,6 +24,9 @@ import (
 
 const keyDoc = "For a login with a registered security key. Pass `public_key` to " +
 	"PublicKeyCredential.parseRequestOptionsFromJSON, and send the result of navigator.credentials.get as `assertion` to POST /v1/session."
+
+// anyOrder accepts the security keys that do not sort their CBOR maps, although the standard tells them to.
+var anyOrder = protocol.WithResponsePolicy(protocol.ResponsePolicy{AllowNonCanonicalKeyOrder: true})
 
 // keyUser is a person with security keys, for the webauthn library.
 type keyUser struct {
@@ -195,7 +196,7 @@ func (sk *securityKeys) verify(secret alerts.Secret, assertion map[string]any) e
 	if err != nil {
 		return wrongKey()
 	}
-	parsed, err := protocol.ParseCredentialRequestResponseBytes(answer)
+	parsed, err := protocol.ParseCredentialRequestResponseBytes(answer, anyOrder)
 	if err != nil {
 		return wrongKey()
 	}
@@ -225,7 +226,7 @@ func (sk *securityKeys) verifyNewKey(rp *webauthn.WebAuthn, who keyUser, credent
 	if err != nil {
 		return nil, false
 	}
-	parsed, err := protocol.ParseCredentialCreationResponseBytes(answer)
+	parsed, err := protocol.ParseCredentialCreationResponseBytes(answer, anyOrder)
 	if err != nil {
 		return nil, false
 	}
@@ -234,12 +235,12 @@ func (sk *securityKeys) verifyNewKey(rp *webauthn.WebAuthn, who keyUser, credent
 	if err != nil {
 		return nil, false
 	}
-	_, ceremony, err := rp.BeginRegistration(who, newKeyOptions(who, asked)) // rebuilds the session: nothing is stored between the two requests
+	_, ceremony, err := rp.BeginRegistration(who, withChallenge(asked)) // rebuilds the session: nothing is stored between the two requests
 	if err != nil {
 		return nil, false
 	}
 	key, err := rp.CreateCredential(who, *ceremony, parsed)
-	if err != nil || slices.ContainsFunc(who.keys, func(k webauthn.Credential) bool { return bytes.Equal(k.ID, key.ID) }) {
+	if err != nil {
 		return nil, false
 	}
 	written, err := json.Marshal(key)
