@@ -213,7 +213,7 @@ func (n *Node) load() {
 	n.attachments.Load()
 	n.readDesks(n.peer.KnownCells()...)
 	n.view.Fill()
-	n.attachments.Sweep() // those that expired while this station was down
+	n.attachments.SweepAtStart() // those that expired while this station was down
 	n.attachments.ErasureOrdered()
 	if n.view.Count() > manyIncidents {
 		keepLittleGarbage()

@@ -23,6 +23,7 @@ type recordInMemory struct {
 	entries    []alerts.Entry
 	directory  atomic.Pointer[alerts.Directory]
 	unreadable atomic.Bool
+	reads      atomic.Int64
 }
 
 func (r *recordInMemory) open() {
@@ -30,6 +31,7 @@ func (r *recordInMemory) open() {
 }
 
 func (r *recordInMemory) load(at []uint64, _ []byte) (out []alerts.Entry, _ error) {
+	r.reads.Add(1)
 	if r.unreadable.Load() {
 		return nil, syscall.EIO
 	}
@@ -41,6 +43,9 @@ func (r *recordInMemory) load(at []uint64, _ []byte) (out []alerts.Entry, _ erro
 
 // FailReads makes the compacted incidents of the record unreadable, or readable again.
 func (c *Cluster) FailReads(yes bool) { c.record.unreadable.Store(yes) }
+
+// Reads returns how often a compacted incident was read from the record.
+func (c *Cluster) Reads() int64 { return c.record.reads.Load() }
 
 // Event returns what a person does at a station, signed there. It follows all recorded events of the incident.
 func (c *Cluster) Event(at alerts.StationID, by alerts.PersonID, in alerts.IncidentID, b alerts.Body) alerts.Event {

@@ -95,13 +95,24 @@ func (a *Store) notePhoto(i *alerts.Incident, photo alerts.Hash) error {
 
 // Sweep deletes attachments that no incident here needs: their incident was archived or dropped while the station was
 // down, or a crash came between attachment and event.
-func (a *Store) Sweep() {
+func (a *Store) Sweep() { a.sweep(func(alerts.IncidentID) bool { return false }) }
+
+// SweepAtStart is Sweep without the closed incidents that are shown. The view has just had those checked that it built, and
+// the kiosk would wait while each is read from the record again.
+func (a *Store) SweepAtStart() {
+	a.sweep(func(in alerts.IncidentID) bool {
+		h, shown := a.view.Header(in)
+		return shown && h.Status.Closed()
+	})
+}
+
+func (a *Store) sweep(skip func(alerts.IncidentID) bool) {
 	archived := a.loadForSweep()
 	a.mu.Lock()
 	here := maps.Clone(a.stored)
 	a.mu.Unlock()
 	for h, w := range here {
-		if a.unneeded(h, w) {
+		if !skip(w.Incident) && a.unneeded(h, w) {
 			a.remove(h)
 		}
 	}

@@ -102,6 +102,18 @@ func (p post) onDisk(in alerts.IncidentID, h alerts.Hash) bool {
 	return here
 }
 
+// oldText puts a text into memory that no event names, and that a sweep deletes unless its incident is known.
+func (p post) oldText(in alerts.IncidentID) alerts.Hash {
+	p.t.Helper()
+	doc, err := wire.Canonical.Marshal(&alerts.Attachment{Incident: in, Category: "service", Texts: []string{"补记"}})
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	h := alerts.Hash(sha256.Sum256(doc))
+	p.load(h, doc, time.Now().Add(-2*orphanTTL), true)
+	return h
+}
+
 var aCaller = &alerts.CallerGiven{Name: "李大爷", Number: "13900001234"}
 
 // The disk fails for a moment while attachments that belong to nothing are looked for. Those of closed incidents, which
@@ -110,12 +122,7 @@ func TestTextsStayWhileTheirIncidentCannotBeRead(t *testing.T) {
 	atPost(t, func(p post) {
 		in := p.cluster.RecordClosed(wire.Packing.Recent + 20)[3]
 		synctest.Wait()
-		doc, err := wire.Canonical.Marshal(&alerts.Attachment{Incident: in, Category: "service", Texts: []string{"补记"}})
-		if err != nil {
-			p.t.Fatal(err)
-		}
-		h := alerts.Hash(sha256.Sum256(doc))
-		p.load(h, doc, time.Now().Add(-2*orphanTTL), true)
+		h := p.oldText(in)
 		runtime.GC() // nobody has the incident open
 		p.cluster.FailReads(true)
 		if _, shown := p.view.Shown(in); shown {
@@ -125,6 +132,27 @@ func TestTextsStayWhileTheirIncidentCannotBeRead(t *testing.T) {
 		p.cluster.FailReads(false)
 		if p.Find(h) == nil {
 			p.t.Error("its text was deleted")
+		}
+	})
+}
+
+// After a power cut a start builds a thousand closed incidents. Reading them again for the sweep would take longer than all the rest.
+func TestTheSweepAtAStartReadsNoClosedIncident(t *testing.T) {
+	atPost(t, func(p post) {
+		closed := p.cluster.RecordClosed(wire.Packing.Recent + 20)[3]
+		synctest.Wait()
+		text, orphan := p.oldText(closed), p.oldText(roomtest.NewID())
+		runtime.GC() // nobody has the incident open
+		before := p.cluster.Reads()
+		p.SweepAtStart()
+		if n := p.cluster.Reads() - before; n != 0 {
+			p.t.Errorf("the record was read %d times", n)
+		}
+		if p.Find(text) == nil {
+			p.t.Error("the text of the closed incident was deleted")
+		}
+		if p.Find(orphan) != nil {
+			p.t.Error("a text of no incident was kept")
 		}
 	})
 }
