@@ -42,8 +42,6 @@ func TestDecisionsThatCannotHaveHappenedOneAfterTheOther(t *testing.T) {
 		}},
 		{"the third saw what was not there", true, func(h *History, _ []Line) { h.Actions[2].Saw = claimB }},
 		{"the third had not seen the winner", true, func(h *History, _ []Line) { h.Actions[2].Saw = alerts.Hash{} }},
-		{"the same, but the winner was he himself", false, func(h *History, lines []Line) { h.Actions[2].Saw, lines[3].By = alerts.Hash{}, "li" }},
-		{"he himself, and he saw what was not there", true, func(h *History, lines []Line) { h.Actions[2].Saw, lines[3].By = claimB, "li" }},
 		{"the loser learnt it before the winner had asked", true, func(h *History, _ []Line) {
 			h.Actions[1].Began, h.Actions[1].Settled = time.Unix(0, 0), time.Unix(0, 5)
 		}},

@@ -66,7 +66,7 @@ func Linearizable(h History, at []StationState) []Violation {
 // words that were not stored yet. Others may have lost to such a decision, so it counts at any time, in its place on the record.
 func operations(i Incident, made map[string]Action) map[alerts.Field][]porcupine.Operation {
 	fields, latest := map[alerts.Field][]porcupine.Operation{}, map[alerts.Field]alerts.Hash{}
-	for k, l := range i.Lines {
+	for _, l := range i.Lines {
 		field := alerts.FieldOf(l.Kind)
 		if field == "" || l.Index == 0 {
 			continue
@@ -79,9 +79,6 @@ func operations(i Incident, made map[string]Action) map[alerts.Field][]porcupine
 			d = Action{Saw: latest[field], Began: time.Unix(0, 0)}
 		}
 		if l.Verdict == alerts.Accepted {
-			if l.Kind == alerts.KindAssigned && followsOwnAssignments(i.Lines[:k], l.By, d.Saw) {
-				d.Saw = latest[field]
-			}
 			latest[field] = l.Event
 		}
 		op := porcupine.Operation{
@@ -94,21 +91,6 @@ func operations(i Incident, made map[string]Action) map[alerts.Field][]porcupine
 		fields[field] = append(fields[field], op)
 	}
 	return fields
-}
-
-// followsOwnAssignments reports whether all that was decided on the assignment since saw are assignments by this person. A
-// dispatcher need not have seen those to send somebody else.
-func followsOwnAssignments(before []Line, by alerts.PersonID, saw alerts.Hash) bool {
-	for _, l := range slices.Backward(before) {
-		switch {
-		case l.Verdict != alerts.Accepted || alerts.FieldOf(l.Kind) != alerts.FieldAssignment:
-		case l.Event == saw:
-			return true
-		case l.Kind != alerts.KindAssigned || l.By != by:
-			return false
-		}
-	}
-	return saw.IsZero()
 }
 
 func describe(ops []porcupine.Operation) string {
