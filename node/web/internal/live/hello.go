@@ -276,7 +276,7 @@ func (h *Hub) loadHeard(f *api.HelloFrame) (at []*alerts.Incident) {
 	}
 	slices.Sort(named)
 	for _, id := range slices.Compact(named) {
-		if i, ok := h.incidents.Incident(id); ok {
+		if i, ok := h.closed.incident(id); ok {
 			at = append(at, i)
 		}
 	}
@@ -376,7 +376,7 @@ func (h *Hub) sendMissedEndsLocked(s *socket) {
 	items := h.fanOut.items[:0]
 	var unknown []alerts.IncidentID
 	for _, id := range slices.Sorted(maps.Keys(s.heard.Waves)) {
-		i, ok := h.incidents.Incident(id)
+		i, ok := h.closed.incident(id)
 		if !ok {
 			if _, archived := h.incidents.Archived(id); archived {
 				items = append(items, newItem("stood_down", api.StoodDownFrame{Type: "stood_down", Incident: id}))

@@ -52,6 +52,7 @@ type Hub struct {
 	rateLimits  *session.Limits // requests and frames used by each session
 	metrics     *metrics
 	inbox       *inbox
+	closed      *closedIncidents
 	done        chan struct{}
 	receiptsDue chan struct{} // some receipt counts have changed
 	historyDue  chan struct{} // some client waits for its history
@@ -126,7 +127,8 @@ func newStillHub(cfg Config) *Hub {
 	h := &Hub{
 		incidents: cfg.Incidents, county: cfg.County, presence: cfg.Presence, colleagues: cfg.Colleagues, views: cfg.Views, gave: cfg.Gave,
 		sessions: cfg.Sessions, rateLimits: cfg.Limits, devicesOf: cfg.DevicesOf, now: cfg.Now, knownTime: cfg.KnownTime, clock: agreedtime.New(cfg.Now), badInput: cfg.BadInput,
-		inbox: newInbox(), done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
+		inbox: newInbox(), closed: &closedIncidents{source: cfg.Incidents},
+		done: make(chan struct{}), receiptsDue: make(chan struct{}, 1), historyDue: make(chan struct{}, 1),
 		writers: newWriters(), direct: newDirectWriter(), fanOut: fanOut{frames: map[string]int{}}, places: placeIndex{}, withheld: newWithheld(),
 		awaitingHello: map[*socket]struct{}{}, devices: map[deviceKey]*device{}, people: map[alerts.PersonID][]*socket{},
 		openIncidents: map[alerts.IncidentID]*alerts.Incident{}, shown: shownTo{}, held: heldBy{}, frames: map[alerts.IncidentID]*encoded{},
@@ -180,6 +182,7 @@ func (h *Hub) run(stop func()) {
 // onChange is the callback of Incidents.Watch. Where there is little to do it does not wake the hub's goroutine, which would
 // take as long as the work.
 func (h *Hub) onChange(c api.Change) {
+	h.closed.changed(c)
 	h.inbox.put(c)
 	if c.Alone && h.mu.TryLock() {
 		defer h.mu.Unlock()
@@ -304,6 +307,9 @@ func (h *Hub) onTick(now time.Time) {
 		}
 	}
 	h.forgetClosedLocked(now)
+	if h.ticks%closedTicks == 0 {
+		h.closed.age()
+	}
 	h.freeMemoryLocked()
 }
 

@@ -11,7 +11,7 @@ func (h *Hub) mergedFrameLocked(s *socket, i *alerts.Incident) (item, bool) {
 	if i.Ended == nil || i.Ended.Kind != alerts.KindMerged {
 		return item{}, false
 	}
-	root := i.MergeTarget(h.incidents.Incident)
+	root := i.MergeTarget(h.closed.incident)
 	if root == i {
 		return item{}, false
 	}

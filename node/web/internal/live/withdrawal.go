@@ -87,7 +87,7 @@ func (h *Hub) withdrawHiddenLocked(s *socket) {
 func (h *Hub) withdrawMissedLocked(s *socket, named []*alerts.Incident) {
 	items := h.fanOut.items[:0]
 	for _, i := range named {
-		if now, ok := h.incidents.Incident(i.ID); ok {
+		if now, ok := h.closed.incident(i.ID); ok {
 			h.shown.add(i.ID, s.slot)
 			items = h.appendWithdrawalLocked(s, h.encodedLocked(now), items)
 		}
