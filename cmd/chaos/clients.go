@@ -192,6 +192,15 @@ func clientID(s string) string {
 type desk struct {
 	*device
 	n int
+	// assigned has the basis of each assignment of hers that may count. She makes no second one upon it, though her list may
+	// lag: that is how a dispatcher sends a further person (alerts.Incident.OnlyOwnAssignmentsSince), and both would count.
+	assigned sync.Map
+}
+
+// basis is the decision upon which another one is made.
+type basis struct {
+	in  alerts.IncidentID
+	saw alerts.Hash
 }
 
 func (k *desk) work(ctx context.Context) {
@@ -242,8 +251,14 @@ func (k *desk) decide(ctx context.Context, s *station, open []shownIncident) {
 			g.Go(func() { _ = k.lab.do(ctx, k.device, s, id, i.ID, end, i.Latest[alerts.FieldOutcome], 0) })
 		case n < sendMost && len(i.Assigned) == 0:
 			who := k.lab.police[k.rng.IntN(len(k.lab.police))]
+			upon := basis{i.ID, i.Latest[alerts.FieldAssignment]}
+			if _, again := k.assigned.LoadOrStore(upon, true); again {
+				continue
+			}
 			g.Go(func() {
-				_ = k.lab.do(ctx, k.device, s, id, i.ID, &alerts.Assigned{Person: who, Words: id}, i.Latest[alerts.FieldAssignment], deskWait)
+				if isRefusal(k.lab.do(ctx, k.device, s, id, i.ID, &alerts.Assigned{Person: who, Words: id}, upon.saw, deskWait)) {
+					k.assigned.Delete(upon)
+				}
 			})
 		}
 	}
